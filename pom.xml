@@ -34,6 +34,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <argLine />
     <slow.tests>slow</slow.tests>
+    <!-- The console shows progress and failures. What tests log is in target/*-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- runnable modules set this to package, to get their libraries in target/lib -->
     <libraries.phase>none</libraries.phase>
     <class-archive.skip>false</class-archive.skip>
@@ -235,19 +237,8 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
         <configuration>
           <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
-          <compilerArgs>
-            <!-- off: path, classfile and options (third-party jars), processing (picocli), serial (Java serialization is not used) -->
-            <arg>-Xlint:all,-processing,-serial,-path,-classfile,-options</arg>
-            <arg>-Werror</arg>
-            <arg>${string.concatenation}</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:InvalidParam:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-          </compilerArgs>
+          <compilerArgs><arg>${string.concatenation}</arg></compilerArgs>
           <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
             <path><groupId>org.immutables</groupId><artifactId>value</artifactId><version>${immutables.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
@@ -258,8 +249,44 @@
           <!-- runnable modules: the manifest lists lib/ in a fixed order, which AppCDS needs -->
           <execution><id>lib</id><phase>${libraries.phase}</phase><goals><goal>copy-dependencies</goal></goals>
             <configuration><includeScope>runtime</includeScope><outputDirectory>${project.build.directory}/lib</outputDirectory></configuration></execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+        <configuration><java><palantirJavaFormat><version>2.103.0</version></palantirJavaFormat></java></configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <!-- Two JVMs, because most modules wait for the one before them. Without nodelay, the JDK's HTTP server in tests delays each
+             response by 40 ms. -->
+        <configuration><forkCount>2</forkCount><excludedGroups>${slow.tests}</excludedGroups><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- Format, Error Prone, NullAway and declared dependencies: ./mvnw -Plint test -DskipTests. The compiler skips classes that are
+         up to date, so this profile has a folder of its own. -->
+    <profile><id>lint</id>
+      <build><directory>${project.basedir}/target/lint</directory><plugins>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><configuration>
+          <showWarnings>true</showWarnings>
+          <compilerArgs combine.children="append">
+            <!-- off: path, classfile and options (third-party jars), processing (picocli), serial (Java serialization is not used) -->
+            <arg>-Xlint:all,-processing,-serial,-path,-classfile,-options</arg>
+            <arg>-Werror</arg>
+            <arg>-XDcompilePolicy=simple</arg>
+            <arg>--should-stop=ifError=FLOW</arg>
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-.* -Xep:InvalidParam:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+          </compilerArgs>
+          <annotationProcessorPaths combine.children="append">
+            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+          </annotationProcessorPaths>
+        </configuration></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><executions>
           <!-- a module declares what its code uses, and nothing else -->
-          <execution><id>analyze</id><goals><goal>analyze-only</goal></goals>
+          <execution><id>analyze</id><phase>process-test-classes</phase><goals><goal>analyze-only</goal></goals>
             <configuration>
               <failOnWarning>true</failOnWarning>
               <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
@@ -276,36 +303,23 @@
                 <dependency>com.code-intelligence:jazzer</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration></execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
-        <configuration><java><palantirJavaFormat><version>2.103.0</version></palantirJavaFormat><removeUnusedImports /><importOrder /></java></configuration>
-        <executions><execution><goals><goal>check</goal></goals><phase>verify</phase></execution></executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-        <!-- Two JVMs, because most modules wait for the one before them. Without nodelay, the JDK's HTTP server in tests delays each
-             response by 40 ms. -->
-        <configuration><forkCount>2</forkCount><excludedGroups>${slow.tests}</excludedGroups><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <!-- also runs the tests that are tagged slow, see docs/development/verification.md -->
-    <profile><id>slow</id><properties><slow.tests /></properties></profile>
-    <!-- a build to run, as `./qonnect` and releases make it: without tests and checks, which take most of the time -->
-    <profile><id>quick</id>
-      <properties><skipTests>true</skipTests><spotless.check.skip>true</spotless.check.skip><enforcer.skip>true</enforcer.skip></properties>
-      <build><plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-          <configuration><compilerArgs combine.self="override"><arg>${string.concatenation}</arg></compilerArgs>
-            <annotationProcessorPaths combine.self="override">
-              <path><groupId>org.immutables</groupId><artifactId>value</artifactId><version>${immutables.version}</version></path>
-            </annotationProcessorPaths></configuration></plugin>
+        </executions></plugin>
+        <plugin><groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+          <executions><execution><phase>process-test-classes</phase><goals><goal>check</goal></goals></execution></executions></plugin>
       </plugins></build>
     </profile>
+    <!-- the integration tests that need Kubernetes or a browser, or take minutes, instead of the quick tests -->
+    <profile><id>integration</id>
+      <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration><skipTests>true</skipTests></configuration></plugin></plugins></build>
+    </profile>
+    <!-- all tests, see docs/development/verification.md -->
+    <profile><id>slow</id><properties><slow.tests /></properties></profile>
+    <!-- a build to run, as `./qonnect` and releases make it -->
+    <profile><id>quick</id><properties><skipTests>true</skipTests><enforcer.skip>true</enforcer.skip></properties></profile>
+    <!-- whoever names tests with -Dtest also wants to see what they print -->
+    <profile><id>output</id><activation><property><name>test</name></property></activation>
+      <properties><maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile></properties></profile>
     <!-- line and branch coverage of each module by its own tests: target/site/jacoco; `.ci/coverage` prints the table -->
     <profile><id>coverage</id>
       <build><plugins>

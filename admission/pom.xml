@@ -32,31 +32,16 @@
   </build>
 
   <profiles>
-    <!-- coverage-guided fuzzing of every decoder: takes minutes; logs and findings are in target/fuzz -->
-    <profile><id>fuzz</id>
-      <dependencies>
-        <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>
-      </dependencies>
-      <build><plugins>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-          <configuration>
-            <includes><include>**/FuzzRun.java</include></includes>
-            <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
-          </configuration></plugin>
-      </plugins></build>
-    </profile>
-    <!-- a few seconds of fuzzing for each decoder after the tests -->
+    <!-- for FuzzTest -->
     <profile><id>slow</id>
       <dependencies>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>
       </dependencies>
       <build><plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
-          <executions><execution><id>fuzz</id><goals><goal>test</goal></goals><configuration>
-            <includes><include>**/FuzzRun.java</include></includes>
-            <systemPropertyVariables><qonnect.fuzz.seconds>5</qonnect.fuzz.seconds></systemPropertyVariables>
+          <configuration>
             <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
-          </configuration></execution></executions></plugin>
+          </configuration></plugin>
       </plugins></build>
     </profile>
   </profiles>

@@ -6,6 +6,8 @@
   <name>QONNECT integration tests</name>
   <properties>
     <jvms>2</jvms>
+    <skip.quick>false</skip.quick>
+    <skip.integration>true</skip.integration>
     <!-- Tests that send at a fixed rate or run many clusters. A second test beside one of them overloads a small machine. -->
     <heavy.tests>**/real/*IT.java, **/demo/*IT.java, **/BadVersionIT.java, **/GatewayLoadIT.java, **/PausedLeadIT.java, **/ServerLossIT.java, **/SoakIT.java, **/UpgradeIT.java</heavy.tests>
   </properties>
@@ -62,7 +64,6 @@
       <!-- Marked tests run concurrently, and classes run in two JVMs, because many tests mostly wait. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><configuration>
         <forkCount>${jvms}</forkCount>
-        <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
       </configuration></plugin>
       <!-- Integration tests run concurrently, too. Those of the lead have leases of two seconds, so they run only beside tests that mostly
            wait. Those on the shared federation run alone, because its nine clusters use both cores. -->
@@ -72,25 +73,28 @@
           <QONNECT_NAMESPACE_STAYS_SECONDS>0</QONNECT_NAMESPACE_STAYS_SECONDS>
         </environmentVariables><excludedGroups>${slow.tests}</excludedGroups><runOrder>alphabetical</runOrder></configuration>
         <executions>
+          <execution><id>quick</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
+            <configuration><skip>${skip.quick}</skip><includes><include>**/WholePathIT.java</include></includes></configuration></execution>
           <execution><id>default</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><forkCount>${jvms}</forkCount>
-              <excludes><exclude>**/lead/*IT.java</exclude><exclude>**/SimApiServerIT.java</exclude>
+            <configuration><skip>${skip.integration}</skip><forkCount>${jvms}</forkCount>
+              <excludes><exclude>**/lead/*IT.java</exclude><exclude>**/SimApiServerIT.java</exclude><exclude>**/WholePathIT.java</exclude>
                 <exclude>**/federation/*IT.java</exclude><exclude>${heavy.tests}</exclude></excludes></configuration></execution>
           <execution><id>lead</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><forkCount>${jvms}</forkCount>
+            <configuration><skip>${skip.integration}</skip><forkCount>${jvms}</forkCount>
               <includes><include>**/lead/*IT.java</include><include>**/SimApiServerIT.java</include></includes>
               <excludes><exclude>${heavy.tests}</exclude></excludes></configuration></execution>
           <execution><id>federation</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><includes><include>**/federation/*IT.java</include></includes></configuration></execution>
+            <configuration><skip>${skip.integration}</skip><includes><include>**/federation/*IT.java</include></includes></configuration></execution>
           <!-- The shared federation runs until its JVM ends, so the heavy tests run in another one, one at a time. -->
           <execution><id>heavy</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><includes><include>${heavy.tests}</include></includes></configuration></execution>
+            <configuration><skip>${skip.integration}</skip><includes><include>${heavy.tests}</include></includes></configuration></execution>
         </executions></plugin>
     </plugins>
   </build>
 
   <profiles>
-    <profile><id>slow</id>
+    <profile><id>integration</id><properties><skip.quick>true</skip.quick><skip.integration>false</skip.integration></properties></profile>
+    <profile><id>slow</id><properties><skip.integration>false</skip.integration></properties>
       <!-- the OpenID provider of LoginIT -->
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -99,9 +103,9 @@
               <groupId>org.keycloak</groupId><artifactId>keycloak-quarkus-dist</artifactId><version>26.5.6</version><type>tar.gz</type>
             </artifactItem></artifactItems></configuration></execution></executions></plugin></plugins></build>
     </profile>
-    <!-- -Dit.test applies to every execution regardless of its includes, so only the first one may run tests. -->
+    <!-- -Dit.test applies to every execution regardless of its includes, so only one may run tests. -->
     <profile><id>named</id><activation><property><name>it.test</name></property></activation>
-      <properties><jvms>1</jvms></properties>
+      <properties><jvms>1</jvms><skip.quick>true</skip.quick><skip.integration>false</skip.integration></properties>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <executions><execution><id>lead</id><phase>none</phase></execution><execution><id>federation</id><phase>none</phase></execution><execution><id>heavy</id><phase>none</phase></execution></executions></plugin></plugins></build>
     </profile>

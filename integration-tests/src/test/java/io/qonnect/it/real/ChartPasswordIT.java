@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -28,15 +27,10 @@ class ChartPasswordIT {
     private static final ApiResource SECRETS = new ApiResource("v1", "secrets");
     private static final String TIMEOUT = "--timeout=" + RealFederation.PATIENCE.toSeconds() + "s";
 
-    private final DataFederation federation = DataFederation.start(1);
+    private final DataFederation federation = DataFederation.shared();
     private final RealFederation real = federation.real();
 
     ChartPasswordIT() throws IOException {}
-
-    @AfterAll
-    void end() {
-        federation.close();
-    }
 
     @Test
     void clientLogsInAfterEachPublishingAndAfterAMove() throws IOException {

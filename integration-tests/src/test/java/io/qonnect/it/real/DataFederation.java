@@ -12,6 +12,7 @@ import io.qonnect.testbed.real.RealCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A federation with real nodes in which components can move with their data. */
 record DataFederation(RealFederation real, ObjectStore store) implements AutoCloseable {
@@ -19,6 +20,17 @@ record DataFederation(RealFederation real, ObjectStore store) implements AutoClo
     static final String FOG = "fog-energy";
     static final String EDGE = "edge-cost";
     static final ApiResource VOLUMES = new ApiResource("v1", "persistentvolumes");
+
+    private static @Nullable DataFederation shared;
+
+    /** Returns the federation of the tests that kill no process. The caller must not close it, and must undo its changes of clusters. */
+    static synchronized DataFederation shared() throws IOException {
+        if (shared == null || !shared.real.isKeptRunning()) {
+            shared = start(1);
+            shared.real.keepRunning();
+        }
+        return shared;
+    }
 
     /** Starts the federation. A missing program skips the test, except when {@code CI} is set. */
     static DataFederation start(int leads) throws IOException {

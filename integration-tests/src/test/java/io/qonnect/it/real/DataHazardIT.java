@@ -51,7 +51,7 @@ class DataHazardIT {
             new Case("quota", EDGE, CLOUD, DataHazards::fitsItsJobsIntoAQuota),
             new Case("expanded-claim", EDGE, CLOUD, DataHazards::keepsTheSizeOfAnExpandedClaim));
 
-    private final DataFederation federation = DataFederation.start(1);
+    private final DataFederation federation = DataFederation.shared();
     private final Map<String, ExecutorService> threadsBySource = new HashMap<>();
 
     DataHazardIT() throws IOException {}
@@ -59,7 +59,6 @@ class DataHazardIT {
     @AfterAll
     void end() {
         threadsBySource.values().forEach(ExecutorService::shutdownNow);
-        federation.close();
     }
 
     @TestFactory

@@ -11,13 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 
 /** A federation of three clusters with real nodes, and its command line. */
 final class RealFederation implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(4);
+
+    /** The federation that waits for further test classes. A machine has room for only one, so the start of another ends it. */
+    private static final AtomicReference<@Nullable RealFederation> KEPT = new AtomicReference<>();
 
     private final Path folder;
     private final Federation federation;
@@ -32,6 +37,7 @@ final class RealFederation implements AutoCloseable {
     }
 
     static RealFederation start(Distribution version, UnaryOperator<FederationOptions> changes) throws IOException {
+        closeKept();
         Path folder = Files.createTempDirectory("qonnect-real");
         FederationOptions options = FederationOptions.paper(folder)
                 .withMembers(3)
@@ -40,6 +46,23 @@ final class RealFederation implements AutoCloseable {
         return new RealFederation(
                 folder,
                 Federation.start(changes.apply(options), version, line -> System.out.println("[real] " + line)));
+    }
+
+    /** Leaves the federation running until another one starts, or the JVM ends. */
+    void keepRunning() {
+        KEPT.set(this);
+        Runtime.getRuntime().addShutdownHook(new Thread(RealFederation::closeKept, "real-federation-end"));
+    }
+
+    boolean isKeptRunning() {
+        return KEPT.get() == this;
+    }
+
+    private static void closeKept() {
+        RealFederation kept = KEPT.getAndSet(null);
+        if (kept != null) {
+            kept.close();
+        }
     }
 
     Path folder() {

@@ -111,6 +111,11 @@ public final class ExternalToolProvider {
         return installed.isPresent() ? installed.get() : program(GoTool.ETCD, "etcd", progress);
     }
 
+    /** Returns whether the etcd of the leader election can be started without building anything. */
+    public boolean hasEtcd() {
+        return hasEtcd(ProgramVersionRequirement.ETCD);
+    }
+
     private boolean hasEtcd(ProgramVersionRequirement wanted) {
         return isCached(GoTool.ETCD) || wanted.find(path, "etcd").isPresent();
     }

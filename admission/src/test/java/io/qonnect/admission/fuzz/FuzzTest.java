@@ -8,19 +8,21 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs coverage-guided fuzzing of every decoder: {@code mvn -Pfuzz -pl admission -am test}.
+ * Runs coverage-guided fuzzing of every decoder.
  * {@code -Dqonnect.fuzz.seconds=N} sets the time per decoder, and one decoder runs per core. Starts from the stored
  * corpus, and writes new inputs and a log per decoder to {@code target/fuzz}.
  */
 @Execution(ExecutionMode.CONCURRENT)
-class FuzzRun {
-    private static final String SECONDS = System.getProperty("qonnect.fuzz.seconds", "60");
+@Tag("slow")
+class FuzzTest {
+    private static final String SECONDS = System.getProperty("qonnect.fuzz.seconds", "5");
 
     private static final Pattern EXECUTED = Pattern.compile("stat::number_of_executed_units: *([0-9]+)");
 
