@@ -6,6 +6,7 @@ import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.versions.ApplicationVersionCollector;
+import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.ViewFeed;
@@ -36,6 +37,11 @@ public interface FederationAccess {
 
     /** Returns the present state of some topics. */
     FederationView view(Predicate<String> topics);
+
+    /** Returns the status of all applications in a view that this access has filled. */
+    default List<AppStatus> statuses(FederationView view) {
+        return AppStatus.all(view);
+    }
 
     /** Like {@link #view}; empty = the user may only write. */
     Optional<FederationView> viewIfAllowed(Predicate<String> topics);

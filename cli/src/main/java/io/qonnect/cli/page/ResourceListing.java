@@ -36,6 +36,11 @@ public record ResourceListing<T>(
         this(items, name, columns, item -> List.of(), UnaryOperator.identity());
     }
 
+    /** Returns this listing with another source of its items. */
+    public ResourceListing<T> from(Function<FederationView, List<T>> source) {
+        return new ResourceListing<>(source, name, columns, reasons, stable);
+    }
+
     /**
      * A column of the table.
      *

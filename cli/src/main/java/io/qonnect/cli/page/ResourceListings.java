@@ -60,8 +60,8 @@ public final class ResourceListings {
             UnaryOperator.identity());
 
     public static final ResourceListing<ComponentStatus> COMPONENTS = new ResourceListing<>(
-            view -> AppStatus.all(view).stream()
-                    .flatMap(a -> ComponentStatus.of(view, a.application()).stream())
+            view -> AppStatus.keys(view).stream()
+                    .flatMap(key -> ComponentStatus.of(view, key).stream())
                     .toList(),
             c -> QualifiedNames.component(c.application(), c.component()),
             List.of(

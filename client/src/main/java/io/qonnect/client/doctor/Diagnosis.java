@@ -28,14 +28,14 @@ public record Diagnosis(List<Finding> findings) {
 
     /** Runs all checks, but those of the earlier versions that applications keep. */
     public static Diagnosis of(DiagnosisInput snapshot) {
-        return of(snapshot, KeptVersions.NONE);
+        return of(snapshot, AppStatus.all(snapshot.view()), KeptVersions.NONE);
     }
 
     /** Runs all checks. The checks that need Kafka are left out when Kafka does not answer. */
-    public static Diagnosis of(DiagnosisInput snapshot, KeptVersions kept) {
+    public static Diagnosis of(DiagnosisInput snapshot, List<AppStatus> applications, KeptVersions kept) {
         List<Finding> findings = new ArrayList<>(ofPlatform(snapshot, kept));
         if (snapshot.kafka().fault() == null) {
-            List<AppStatus> applications = AppStatus.all(snapshot.view());
+
             List<Finding> workloads = ofWorkloads(snapshot, applications, application -> true, true);
             findings.addAll(workloads);
             allServe(applications, workloads).ifPresent(findings::add);
@@ -49,9 +49,9 @@ public record Diagnosis(List<Finding> findings) {
      *
      * @param allClusters whether to report also the clusters whose faults have hit none of the reader's applications
      */
-    public static Diagnosis ofVisible(DiagnosisInput snapshot, boolean allClusters) {
+    public static Diagnosis ofVisible(DiagnosisInput snapshot, List<AppStatus> applications, boolean allClusters) {
         FederationView view = snapshot.view();
-        List<AppStatus> applications = AppStatus.all(view);
+
         DiagnosisInput whole = new DiagnosisInput(
                 snapshot.commands(),
                 snapshot.started(),

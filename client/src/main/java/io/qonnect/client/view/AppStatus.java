@@ -85,11 +85,14 @@ public record AppStatus(
 
     /** Returns every application that is not deleted, or still has a component in some cluster. */
     public static List<AppStatus> all(FederationView view) {
+        return keys(view).stream().map(key -> of(view, key)).toList();
+    }
+
+    /** Returns the applications that {@link #all} lists, in its order. */
+    public static Set<AppKey> keys(FederationView view) {
         Set<AppKey> keys = new TreeSet<>(view.decisionState().decisions().keySet());
         view.wishes().values().stream().filter(w -> !w.deleted()).forEach(w -> keys.add(w.application()));
-        return keys.stream()
-                .map(key -> view.statuses().confirmed(view, key).orElseGet(() -> of(view, key)))
-                .toList();
+        return keys;
     }
 
     /** Returns the status of one application; Deleted if it is unknown. */

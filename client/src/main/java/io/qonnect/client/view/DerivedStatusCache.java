@@ -3,6 +3,7 @@ package io.qonnect.client.view;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.kb.name.AppKey;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -14,8 +15,7 @@ import java.util.stream.Stream;
  * each record of its application, but only now and then for what depends on clusters and other applications. So only a
  * status without any trouble is reused, and those parts are checked again.
  */
-final class DerivedStatusCache {
-    static final DerivedStatusCache EMPTY = new DerivedStatusCache(Map.of());
+public final class DerivedStatusCache {
 
     private final Map<AppKey, AppStatus> untroubled;
 
@@ -23,7 +23,7 @@ final class DerivedStatusCache {
         this.untroubled = untroubled;
     }
 
-    static DerivedStatusCache of(Stream<AppStatus> derived) {
+    public static DerivedStatusCache of(Stream<AppStatus> derived) {
         return new DerivedStatusCache(derived.filter(DerivedStatusCache::isUntroubled)
                 .collect(Collectors.toMap(AppStatus::application, Function.identity())));
     }
@@ -37,8 +37,15 @@ final class DerivedStatusCache {
                 && status.spread().isEmpty();
     }
 
+    /** Returns what {@link AppStatus#all} does, for a view that was copied together with these statuses. */
+    public List<AppStatus> all(FederationView view) {
+        return AppStatus.keys(view).stream()
+                .map(key -> confirmed(view, key).orElseGet(() -> AppStatus.of(view, key)))
+                .toList();
+    }
+
     /** Returns the status of an application if it still holds in the view; empty = it must be derived. */
-    Optional<AppStatus> confirmed(FederationView view, AppKey application) {
+    private Optional<AppStatus> confirmed(FederationView view, AppKey application) {
         return Optional.ofNullable(untroubled.get(application))
                 .filter(status -> status.clusters().values().stream().noneMatch(view::isOffline)
                         && view.refusedVersion(application).isEmpty()

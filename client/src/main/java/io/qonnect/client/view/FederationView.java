@@ -80,7 +80,6 @@ public final class FederationView {
     private long unreadable;
 
     private Visibility visibility = Visibility.ALL;
-    private DerivedStatusCache statuses = DerivedStatusCache.EMPTY;
 
     /** In a copy that hides namespaces, the copy of the same moment that hides none. */
     private @Nullable FederationView whole;
@@ -148,7 +147,7 @@ public final class FederationView {
      */
     public void copyFrom(FederationView source, Predicate<String> topics, Visibility reader) {
         visibility = reader;
-        statuses = DerivedStatusCache.EMPTY;
+
         if (reader.showsAll()) {
             whole = null;
         } else {
@@ -474,15 +473,6 @@ public final class FederationView {
     /** Whether a cluster is silent or lost, or its agent has never reported. */
     public boolean isOffline(String cluster) {
         return reports.lastReport(cluster).isEmpty() || silences.of(cluster).isPresent() || silences.isLost(cluster);
-    }
-
-    /** Takes the statuses that were derived from the source of this copy. They count until the next copy. */
-    public void useStatuses(Stream<AppStatus> derived) {
-        statuses = DerivedStatusCache.of(derived);
-    }
-
-    DerivedStatusCache statuses() {
-        return statuses;
     }
 
     public HealthChangeCollector healthChanges() {

@@ -7,6 +7,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.client.reason.RunbookEntry;
+import io.qonnect.client.view.AppStatus;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
@@ -95,6 +96,7 @@ class TenantChecksTest {
     private List<Finding> findings() {
         return FindingStandards.checked(Diagnosis.of(
                                 federation.input(),
+                                AppStatus.all(federation.input().view()),
                                 key -> kept.stream()
                                         .filter(wish -> wish.application().equals(key))
                                         .toList())

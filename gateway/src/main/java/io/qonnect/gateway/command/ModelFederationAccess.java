@@ -10,7 +10,9 @@ import io.qonnect.client.history.Savings;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.versions.SecretValueMasker;
+import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.ChangeVerdict;
+import io.qonnect.client.view.DerivedStatusCache;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.ViewFeed;
@@ -29,8 +31,10 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -49,6 +53,9 @@ final class ModelFederationAccess implements FederationAccess {
     private final WorkTurn turn;
     private final Consumer<String> warnings;
     private boolean warnedOfStaleness;
+
+    /** The statuses that the gateway had when it last filled each view. */
+    private final Map<FederationView, DerivedStatusCache> statuses = new WeakHashMap<>();
 
     ModelFederationAccess(CommandRunner.Backend backend, CommandUser user, WorkTurn turn, Consumer<String> warnings) {
         models = backend.models();
@@ -95,7 +102,7 @@ final class ModelFederationAccess implements FederationAccess {
         Visibility reader = reader();
         copy(state -> {
             view.copyFrom(state.view(), topics, reader);
-            view.useStatuses(state.statuses(reader));
+            statuses.put(view, DerivedStatusCache.of(state.statuses(reader)));
         });
     }
 
@@ -117,7 +124,14 @@ final class ModelFederationAccess implements FederationAccess {
     /** Empties a view until its next copy, so that commands that watch or wait take little memory. */
     private void rest(FederationView view, Predicate<String> topics) {
         view.copyFrom(new FederationView(), topics.and(topic -> !topic.equals(Topics.EVENTS)), view.visibility());
+        statuses.remove(view);
         turn.release();
+    }
+
+    @Override
+    public List<AppStatus> statuses(FederationView view) {
+        DerivedStatusCache derived = statuses.get(view);
+        return derived == null ? AppStatus.all(view) : derived.all(view);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.view.DerivedStatusCache;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.gateway.fixture.Neighbourhood;
@@ -81,10 +82,7 @@ class StatusReuseTest {
         return gateway.read(state -> {
             FederationView copy = new FederationView();
             copy.copyFrom(state.view(), any -> true, reader);
-            if (reuse) {
-                copy.useStatuses(state.statuses(reader));
-            }
-            return AppStatus.all(copy);
+            return reuse ? DerivedStatusCache.of(state.statuses(reader)).all(copy) : AppStatus.all(copy);
         });
     }
 

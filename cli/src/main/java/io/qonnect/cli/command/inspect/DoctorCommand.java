@@ -12,6 +12,7 @@ import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionCollector;
+import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.tenant.TenantResolver;
 import java.time.Clock;
@@ -86,8 +87,10 @@ public final class DoctorCommand extends BaseCommand {
 
     private Diagnosis diagnose() {
         DiagnosisInput snapshot = observe();
+        List<AppStatus> applications = connection.federation().statuses(snapshot.view());
         if (snapshot.kafka().fault() == null && !snapshot.view().visibility().showsAll()) {
-            return Diagnosis.ofVisible(snapshot, connection.federation().mayOperate());
+            return Diagnosis.ofVisible(
+                    snapshot, applications, connection.federation().mayOperate());
         }
         boolean hasTenants = snapshot.kafka().fault() == null
                 && TenantResolver.allDeclared(snapshot.view().tenants())
@@ -95,6 +98,7 @@ public final class DoctorCommand extends BaseCommand {
                         .isPresent();
         return Diagnosis.of(
                 snapshot,
+                applications,
                 hasTenants ? connection.keptVersions(new ApplicationVersionCollector())::wishes : KeptVersions.NONE);
     }
 

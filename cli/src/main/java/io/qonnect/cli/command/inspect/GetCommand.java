@@ -175,7 +175,13 @@ public final class GetCommand extends ListingCommand {
         return switch (kind) {
             case apps -> {
                 Listed<AppStatus> listed = list(
-                        ListedKind.ofApplications("app", ResourceListings.APPS, AppStatus::application, null), names);
+                        ListedKind.ofApplications(
+                                "app",
+                                ResourceListings.APPS.from(
+                                        view -> connection.federation().statuses(view)),
+                                AppStatus::application,
+                                null),
+                        names);
                 listed.items().forEach(this::noteRefusal);
                 yield commands.of(listed.items().isEmpty() ? "publish -f FILE" : "describe app " + app(listed));
             }
