@@ -157,16 +157,16 @@
 - name: agent-takes-stale-commands
   breaks: 'an agent acts on a command below the stamp it has acted on'
   patches:
-    - source: io/qonnect/testbed/simulation/model/SimMemberCluster.java
+    - source: io/qonnect/testbed/simulation/cluster/SimMemberCluster.java
       find: 'if (last != null && command.stamp().isBelow(last.stamp())) {'
       put: 'if (last != null && command.stamp().isBelow(Stamp.NONE)) {'
 
 - name: agent-prunes-what-has-no-key
   breaks: 'an agent deletes a component when it reads a tombstone'
   patches:
-    - source: io/qonnect/testbed/simulation/model/SimMemberCluster.java
+    - source: io/qonnect/testbed/simulation/cluster/SimMemberCluster.java
       find: '} else if (entry != null && entry.value() instanceof byte[] bytes) {'
-      put: "} else if (entry != null && entry.value() == null) {\n                ComponentKey gone = ComponentKey.parse(entry.key());\n                if (objects.running.containsKey(gone)) {\n                    objects.delete(new Command(gone, Stamp.NONE, 0, Command.Action.Stop, 0, List.of()));\n                }\n            } else if (entry != null && entry.value() instanceof byte[] bytes) {"
+      put: "} else if (entry != null && entry.value() == null) {\n                ComponentKey gone = ComponentKey.parse(entry.key());\n                if (objects.running.containsKey(gone)) {\n                    controller.delete(new Command(gone, Stamp.NONE, 0, Command.Action.Stop, 0, List.of()));\n                }\n            } else if (entry != null && entry.value() instanceof byte[] bytes) {"
 
 # Objects that change their component
 

@@ -1,11 +1,11 @@
 package io.qonnect.it.apiserver;
 
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.etcd.Etcd;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
+import io.qonnect.testbed.kubernetes.MemberCluster;
 import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.nio.file.Path;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.qonnect.it.apiserver;
 
-import io.qonnect.testbed.MemberCluster;
+import io.qonnect.testbed.kubernetes.MemberCluster;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.sim.SimClusterProcess;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.testbed.kubernetes.PodBehaviour;
-import io.qonnect.testbed.sim.ApiFault;
 import io.qonnect.testbed.sim.SimCluster;
 import io.qonnect.testbed.sim.SimClusterProcess;
+import io.qonnect.testbed.sim.api.ApiFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

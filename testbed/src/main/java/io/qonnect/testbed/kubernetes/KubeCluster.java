@@ -1,7 +1,6 @@
 package io.qonnect.testbed.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.kubernetes.Credentials.User;
 import io.qonnect.testbed.process.ChildProcess;

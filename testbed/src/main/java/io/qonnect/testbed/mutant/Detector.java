@@ -2,8 +2,8 @@ package io.qonnect.testbed.mutant;
 
 /** The simulations that can look for a planted bug. */
 public enum Detector {
-    faults("io.qonnect.testbed.simulation.SimulationSeeds"),
-    spread("io.qonnect.testbed.simulation.SpreadSeeds"),
+    faults("io.qonnect.testbed.simulation.federation.SimulationSeeds"),
+    spread("io.qonnect.testbed.simulation.federation.SpreadSeeds"),
     load("io.qonnect.testbed.simulation.load.LoadSeeds"),
     reports("io.qonnect.testbed.simulation.reports.FalseReportSeeds"),
     data("io.qonnect.testbed.simulation.data.DataSeeds");

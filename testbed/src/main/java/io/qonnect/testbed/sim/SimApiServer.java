@@ -2,6 +2,7 @@ package io.qonnect.testbed.sim;
 
 import io.qonnect.testbed.kubernetes.PodBehaviour;
 import io.qonnect.testbed.sim.api.ActiveFaults;
+import io.qonnect.testbed.sim.api.ApiFault;
 import io.qonnect.testbed.sim.api.ApiRequestHandler;
 import io.qonnect.testbed.sim.api.AuditLog;
 import io.qonnect.testbed.sim.api.WriteOperations;

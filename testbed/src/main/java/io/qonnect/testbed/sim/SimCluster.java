@@ -1,13 +1,14 @@
 package io.qonnect.testbed.sim;
 
 import io.qonnect.kb.record.Json;
-import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.Credentials;
 import io.qonnect.testbed.kubernetes.Credentials.User;
+import io.qonnect.testbed.kubernetes.MemberCluster;
 import io.qonnect.testbed.kubernetes.NodeObjectWriter;
 import io.qonnect.testbed.process.ChildProcess;
+import io.qonnect.testbed.sim.api.ApiFault;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

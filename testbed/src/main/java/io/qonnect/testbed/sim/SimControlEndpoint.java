@@ -3,6 +3,7 @@ package io.qonnect.testbed.sim;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.TestbedException;
+import io.qonnect.testbed.sim.api.ApiFault;
 import io.qonnect.testbed.sim.http.Handler;
 import io.qonnect.testbed.sim.http.Reply;
 import io.qonnect.testbed.sim.http.Request;

@@ -31,7 +31,7 @@ public final class DiscreteEventEngine {
     private long events;
     private long hash = 1;
 
-    DiscreteEventEngine(long seed) {
+    public DiscreteEventEngine(long seed) {
         this.seed = seed;
     }
 
@@ -40,11 +40,11 @@ public final class DiscreteEventEngine {
     }
 
     /** Simulated time since the start, in ns. */
-    long elapsed() {
+    public long elapsed() {
         return now - START;
     }
 
-    long events() {
+    public long events() {
         return events;
     }
 
@@ -77,12 +77,12 @@ public final class DiscreteEventEngine {
         hash = hash * 31 + now;
     }
 
-    long hash() {
+    public long hash() {
         return hash;
     }
 
     /** Enables the trace and sets how many of its last lines are kept. */
-    void keepTrace(int lines) {
+    public void keepTrace(int lines) {
         traced = lines;
     }
 
@@ -96,7 +96,7 @@ public final class DiscreteEventEngine {
         }
     }
 
-    List<String> trace() {
+    public List<String> trace() {
         return List.copyOf(trace);
     }
 

@@ -1,6 +1,5 @@
 package io.qonnect.testbed.simulation;
 
-import io.qonnect.testbed.simulation.faults.Fault;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;

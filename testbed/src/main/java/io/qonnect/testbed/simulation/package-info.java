@@ -1,8 +1,4 @@
-/**
- * Deterministic simulation of a federation. The production classes of the lead and of the Streams tasks run on a
- * simulated log, lease and clusters. The agent is a model that uses production code in three places: stopping exclusive
- * components, queueing commands, and passing objects between components.
- */
+/** The engine, options, faults and invariants of the deterministic simulations, which the subpackages implement. */
 @NullMarked
 package io.qonnect.testbed.simulation;
 

@@ -1,11 +1,11 @@
 package io.qonnect.testbed.soak;
 
 import io.qonnect.testbed.ManagedProcess;
-import io.qonnect.testbed.MemberCluster;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.TestbedClusterSpec;
 import io.qonnect.testbed.history.ProcessFault;
+import io.qonnect.testbed.kubernetes.MemberCluster;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -8,7 +8,7 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
-import io.qonnect.testbed.simulation.model.SimNode;
+import io.qonnect.testbed.simulation.cluster.SimNode;
 import java.time.Instant;
 import java.util.List;
 

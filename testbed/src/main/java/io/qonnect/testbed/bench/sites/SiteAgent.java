@@ -16,7 +16,7 @@ import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.testbed.simulation.model.SimNode;
+import io.qonnect.testbed.simulation.cluster.SimNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.qonnect.testbed.sim.api;
 
-import io.qonnect.testbed.sim.ApiFault;
 import io.qonnect.testbed.sim.http.ResponseWriter;
 import java.io.IOException;
 import java.util.List;

@@ -10,8 +10,9 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.ClaimUse;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.users.ClaimUse;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,18 +25,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClaimInUseRules {
 
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimUsers users;
+    private final LeadKnowledge knowledge;
 
     /** The cluster in which each component has served with its claim. */
     private final Map<ComponentKey, String> dataClusters = new HashMap<>();
 
-    ClaimInUseRules(SimulatedFederation world) {
+    ClaimInUseRules(SimEnvironment world, SimUsers users, LeadKnowledge knowledge) {
         this.world = world;
+        this.users = users;
+        this.knowledge = knowledge;
     }
 
     void effective(@Nullable Decision before, Decision after) {
         AppKey app = Objects.requireNonNull(after.application());
-        ClaimUse use = world.users.claimUse(after.generation());
+        ClaimUse use = users.claimUse(after.generation());
         dataClusters
                 .keySet()
                 .removeIf(key -> key.application().equals(app) && (before == null || !use.pins(key.component())));
@@ -60,7 +65,7 @@ final class ClaimInUseRules {
     private boolean hasData(Copy copy, Decision after, ClaimUse use) {
         return copy.state() == CopyState.Serving
                 && CopyTransitionChecker.isChosen(after, copy)
-                && knowsClaim(world.checker.knowledge.of(after, copy), use);
+                && knowsClaim(knowledge.of(after, copy), use);
     }
 
     private static boolean knowsClaim(LeadKnowledge.CopyView view, ClaimUse use) {
@@ -86,7 +91,7 @@ final class ClaimInUseRules {
     }
 
     private void checkMoves(Decision before, Decision after, ClaimUse use) {
-        for (PlannedMove move : PlannedMove.startedBy(before, after, world.checker.knowledge)) {
+        for (PlannedMove move : PlannedMove.startedBy(before, after, knowledge)) {
             String component = move.from().component();
             InvariantViolation.unless(
                     !use.holds(component) || move.from().state() != CopyState.Serving || !knowsClaim(move.view(), use),
@@ -109,8 +114,8 @@ final class ClaimInUseRules {
     private void checkFailover(Copy lost, Decision after) {
         PendingComponent pending = after.pending(lost.component());
         // A newer version that pins the component counts as soon as the lead has read it.
-        long newest = Objects.requireNonNull(world.users.wishes.get(after.application()))
-                .generation();
+        long newest =
+                Objects.requireNonNull(users.wishes.get(after.application())).generation();
         InvariantViolation.unless(
                 pending == null || !pending.has(PendingComponent.DATA_KEPT) || newest != after.generation(),
                 Invariant.Pinned,

@@ -14,10 +14,13 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimMemberCluster;
+import io.qonnect.testbed.simulation.cluster.SimClusters;
+import io.qonnect.testbed.simulation.cluster.SimMemberCluster;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.model.SimManifests;
 import io.qonnect.testbed.simulation.model.SimReadingSources;
-import io.qonnect.testbed.simulation.model.SimUsers;
+import io.qonnect.testbed.simulation.model.SimSettings;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -33,7 +36,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CopyLifecycleRules implements CopyTransitionChecker.ApplicationVersionLookup {
 
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimUsers users;
+    private final SimClusters clusters;
+    private final ScoreSheetRules sheets;
+    private final JobRules jobRules;
+    private final SiteWaits siteWaits;
 
     private final CopyTransitionChecker transitionChecker;
 
@@ -53,8 +61,19 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
      */
     private final Map<AppKey, String> dataClusters = new HashMap<>();
 
-    CopyLifecycleRules(SimulatedFederation world) {
+    CopyLifecycleRules(
+            SimEnvironment world,
+            SimUsers users,
+            SimClusters clusters,
+            ScoreSheetRules sheets,
+            JobRules jobRules,
+            SiteWaits siteWaits) {
         this.world = world;
+        this.users = users;
+        this.clusters = clusters;
+        this.sheets = sheets;
+        this.jobRules = jobRules;
+        this.siteWaits = siteWaits;
         this.transitionChecker = new CopyTransitionChecker(this, cluster -> true, CopyLifecycleRules::fail);
     }
 
@@ -70,7 +89,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
 
     @Override
     public boolean isExclusive(Decision decision) {
-        return world.users.isExclusive(Objects.requireNonNull(decision.application()));
+        return users.isExclusive(Objects.requireNonNull(decision.application()));
     }
 
     @Override
@@ -79,11 +98,10 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         ComponentKey key = app.component(component);
         return !decision.deleted()
                 // SiteRules says when the copies of a component with sites may go.
-                && world.users
-                        .component(key, decision.generation())
+                && users.component(key, decision.generation())
                         .filter(spec -> !spec.runsAtAllSites())
                         .isPresent()
-                && !world.checker.jobRules.hasFinished(key, decision.generation());
+                && !jobRules.hasFinished(key, decision.generation());
     }
 
     public void reported(String cluster, ComponentReport report) {
@@ -134,7 +152,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
             Instant startedAt =
                     since.getOrDefault(app + "/drains/" + old.component() + "/" + old.cluster(), after.at());
             InvariantViolation.unless(
-                    Duration.between(startedAt, after.at()).compareTo(SimulatedFederation.DRAIN_GRACE) >= 0,
+                    Duration.between(startedAt, after.at()).compareTo(SimSettings.DRAIN_GRACE) >= 0,
                     Invariant.S6,
                     "%s is stopped before it has drained for its grace",
                     place);
@@ -143,8 +161,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
             // check only callers in their chosen cluster; a caller that is moving away may drain together with the
             // components that it calls
             after.copies().stream()
-                    .filter(c ->
-                            CopyTransitionChecker.isChosen(after, c) && !world.checker.siteWaits.isOver(after, old, c))
+                    .filter(c -> CopyTransitionChecker.isChosen(after, c) && !siteWaits.isOver(after, old, c))
                     .forEach(c -> checkNotInUse(app, old, c));
         }
     }
@@ -160,7 +177,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         if (!bound || consumer.state() != CopyState.Serving || !consumer.wasAvailable()) {
             return;
         }
-        SimMemberCluster cluster = world.cluster(consumer.cluster());
+        SimMemberCluster cluster = clusters.get(consumer.cluster());
         Optional<Stamp> runs = cluster.runsCleanly(app.component(consumer.component()));
         List<ProviderBinding> used = runs.map(
                         stamp -> bindings.getOrDefault(place(app, consumer) + "/" + stamp, List.of()))
@@ -177,10 +194,10 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
 
     /** Checks that a component with data stays in the cluster with that data, unless its spec excludes that cluster. */
     private void checkDataLocality(AppKey app, Decision after) {
-        String component = world.users.versions.lister(app, SimUsers.CLAIM, after.generation());
+        String component = users.versions.lister(app, SimManifests.CLAIM, after.generation());
         if (after.deleted()
                 || component == null
-                || world.users.claimUse(after.generation()).freed()) {
+                || users.claimUse(after.generation()).freed()) {
             dataClusters.remove(app);
             return;
         }
@@ -190,7 +207,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                 .findFirst()
                 .orElse("");
         String home = dataClusters.get(app);
-        if (home != null && world.users.allows(app.component(component), home, after.generation())) {
+        if (home != null && users.allows(app.component(component), home, after.generation())) {
             InvariantViolation.unless(
                     home.equals(place),
                     Invariant.Data,
@@ -203,7 +220,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         Copy copy = after.copy(component, place);
         if (copy != null
                 && copy.state() == CopyState.Serving
-                && world.users.hasData(app.component(component), copy.generation())) {
+                && users.hasData(app.component(component), copy.generation())) {
             dataClusters.put(app, place);
         }
     }
@@ -237,13 +254,13 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
                 && serves(before, old)
                 && serves(after, old)) {
             world.count("moved by an offer");
-            CandidateCluster to = world.checker.sheets.cited(after, now.component(), now.cluster());
-            CandidateCluster from = world.checker.sheets.cited(after, now.component(), old.cluster());
+            CandidateCluster to = sheets.cited(after, now.component(), now.cluster());
+            CandidateCluster from = sheets.cited(after, now.component(), old.cluster());
             if (to != null && from != null && CandidateCluster.RANK.compare(to, from) == 0) {
                 gains(key, to, from);
             }
             Instant until = since.getOrDefault(placeKey(app, old), Instant.EPOCH)
-                    .plusSeconds(world.users.cooldown(after.generation()));
+                    .plusSeconds(users.cooldown(after.generation()));
             InvariantViolation.unless(
                     !after.at().isBefore(until),
                     Invariant.Choosing,
@@ -282,7 +299,7 @@ public final class CopyLifecycleRules implements CopyTransitionChecker.Applicati
         }
         double gain = MoveGainCalculator.of(to, from);
         InvariantViolation.unless(
-                !(gain < SimulatedFederation.MIN_IMPROVEMENT - 0.001),
+                !(gain < SimSettings.MIN_IMPROVEMENT - 0.001),
                 Invariant.Choosing,
                 "%s moves from %s to %s for a gain of %f %%",
                 component,

@@ -9,8 +9,11 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimCronJobs;
+import io.qonnect.testbed.simulation.cluster.SimClusters;
+import io.qonnect.testbed.simulation.cluster.SimCronJobs;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.model.SimManifests;
+import io.qonnect.testbed.simulation.model.SimSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +33,9 @@ import org.jspecify.annotations.Nullable;
  * one serving copy again.
  */
 public final class CronJobRules {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimClusters clusters;
+    private final LastHealthyCopyRules lastCopyRules;
 
     /** The cluster that started a run, by application and scheduled time. */
     private final Map<AppKey, NavigableMap<Long, String>> started = new HashMap<>();
@@ -62,8 +67,10 @@ public final class CronJobRules {
      */
     private final Set<String> failedStops = new HashSet<>();
 
-    CronJobRules(SimulatedFederation world) {
+    CronJobRules(SimEnvironment world, SimClusters clusters, LastHealthyCopyRules lastCopyRules) {
         this.world = world;
+        this.clusters = clusters;
+        this.lastCopyRules = lastCopyRules;
     }
 
     /**
@@ -91,7 +98,7 @@ public final class CronJobRules {
         return old.state() == CopyState.Serving
                 && now != null
                 && now.state() == CopyState.Retired
-                && world.checker.lastCopyRules.isBroken(after.lead(), key, old);
+                && lastCopyRules.isBroken(after.lead(), key, old);
     }
 
     /** Returns the copies that have the CronJob, or had it until they were retired. */
@@ -99,7 +106,7 @@ public final class CronJobRules {
         return decision.copies().stream()
                 .filter(copy -> decision.objectsOf(copy.component(), copy.cluster())
                         .all()
-                        .contains(SimCronJobs.ID));
+                        .contains(SimManifests.CRON_JOB));
     }
 
     void effective(@Nullable Decision before, Decision after) {
@@ -117,8 +124,8 @@ public final class CronJobRules {
         } else if (holders.size() == 1
                 && holders.get(0).state() == CopyState.Serving
                 && holders.get(0).suspended().isEmpty()
-                && world.cluster(holders.get(0).cluster()).cronJobs.isActive(app)
-                && world.clusters.values().stream()
+                && clusters.get(holders.get(0).cluster()).cronJobs.isActive(app)
+                && clusters.all().stream()
                                 .filter(member -> member.cronJobs.isActive(app) || member.cronJobs.hasRun(app))
                                 .count()
                         == 1) {
@@ -164,7 +171,7 @@ public final class CronJobRules {
         long waited = world.engine.now() - decidedAt.getOrDefault(old.stamp(), 0L);
         return old.suspended().isEmpty()
                 ? hasFailed(old, after)
-                : old.state() == CopyState.Draining && waited >= SimulatedFederation.START_DEADLINE.toNanos();
+                : old.state() == CopyState.Draining && waited >= SimSettings.START_DEADLINE.toNanos();
     }
 
     private static boolean hasFailed(Copy copy, Decision decision) {
@@ -194,8 +201,7 @@ public final class CronJobRules {
                     run / SimCronJobs.PERIOD,
                     app,
                     String.valueOf(other));
-            world.clusters
-                    .values()
+            clusters.all()
                     .forEach(member -> InvariantViolation.unless(
                             !forbids || !member.cronJobs.hasRun(app),
                             Invariant.Once,

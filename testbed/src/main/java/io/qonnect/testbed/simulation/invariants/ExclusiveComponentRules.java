@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Checks that a component with {@code fencing: Strict} never has pods in two clusters. Terminating pods count too. */
-public final class ExclusiveComponentRules {
+final class ExclusiveComponentRules {
     /** Number of running or terminating pods by component and cluster, to detect a component in two clusters. */
     private final Map<ComponentKey, Map<String, Integer>> pods = new HashMap<>();
 
-    public void start(ComponentKey component, String cluster) {
+    void start(ComponentKey component, String cluster) {
         Map<String, Integer> where = pods.computeIfAbsent(component, c -> new TreeMap<>());
         where.merge(cluster, 1, Integer::sum);
         InvariantViolation.unless(
@@ -24,7 +24,7 @@ public final class ExclusiveComponentRules {
                 where.keySet());
     }
 
-    public void gone(ComponentKey component, String cluster) {
+    void gone(ComponentKey component, String cluster) {
         pods.getOrDefault(component, new TreeMap<>()).computeIfPresent(cluster, (c, n) -> n == 1 ? null : n - 1);
     }
 }

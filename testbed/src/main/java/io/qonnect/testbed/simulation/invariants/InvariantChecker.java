@@ -15,8 +15,10 @@ import io.qonnect.kb.record.JsonHash;
 import io.qonnect.testbed.history.ReferenceLogReducer;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.cluster.SimClusters;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,7 +39,9 @@ import org.jspecify.annotations.Nullable;
  * former leader, for example.
  */
 public final class InvariantChecker {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimUsers users;
+    private final SimClusters clusters;
     public final DecisionLogReducer reducer = new DecisionLogReducer();
     private final ReferenceLogReducer reference = new ReferenceLogReducer();
 
@@ -47,15 +51,15 @@ public final class InvariantChecker {
     public final CopyLifecycleRules copies;
     public final LeadRules leads;
     public final ScoreSheetRules sheets = new ScoreSheetRules();
-    public final ExclusiveComponentRules exclusives = new ExclusiveComponentRules();
+    final ExclusiveComponentRules exclusives = new ExclusiveComponentRules();
     public final LastHealthyCopyRules lastCopyRules;
-    public final ObjectHandoverRules handovers;
+    final ObjectHandoverRules handovers;
     public final CronJobRules cronJobRules;
     public final JobRules jobRules;
     public final LeadKnowledge knowledge;
     public final LabelKnowledge labels = new LabelKnowledge();
-    public final WaveRules waves;
-    final SiteWaits siteWaits = new SiteWaits();
+    final WaveRules waves;
+    private final SiteWaits siteWaits = new SiteWaits();
     private final ClaimInUseRules claimRules;
     private long effective;
 
@@ -91,17 +95,24 @@ public final class InvariantChecker {
      */
     private final Map<ComponentKey, Stamp> unwanted = new TreeMap<>();
 
-    public InvariantChecker(SimulatedFederation world) {
+    public InvariantChecker(SimEnvironment world, SimUsers users, SimClusters clusters) {
         this.world = world;
-        copies = new CopyLifecycleRules(world);
-        leads = new LeadRules(world);
-        lastCopyRules = new LastHealthyCopyRules(world);
-        handovers = new ObjectHandoverRules(world);
-        cronJobRules = new CronJobRules(world);
-        jobRules = new JobRules(world);
+        this.users = users;
+        this.clusters = clusters;
         knowledge = new LeadKnowledge(world);
-        claimRules = new ClaimInUseRules(world);
-        waves = new WaveRules(world);
+        jobRules = new JobRules(world, users, knowledge);
+        lastCopyRules = new LastHealthyCopyRules(world, users, clusters, knowledge, jobRules);
+        copies = new CopyLifecycleRules(world, users, clusters, sheets, jobRules, siteWaits);
+        leads = new LeadRules(world, users);
+        handovers = new ObjectHandoverRules(users, clusters, reducer, jobRules);
+        cronJobRules = new CronJobRules(world, clusters, lastCopyRules);
+        claimRules = new ClaimInUseRules(world, users, knowledge);
+        waves = new WaveRules(world, users, knowledge);
+    }
+
+    /** Returns the checks of calls for a lead replica that has read nothing yet. */
+    public ServiceReachabilityRules newCallRules() {
+        return new ServiceReachabilityRules(world, users, knowledge, lastCopyRules, siteWaits);
     }
 
     /**
@@ -113,10 +124,10 @@ public final class InvariantChecker {
         if (world.spread && !after.deleted()) {
             siteWaits.decided(after);
             try {
-                new SlotRules(world, before.orElse(null), after).check();
-                new SiteRules(world, before.orElse(null), after).check();
+                new SlotRules(world, before.orElse(null), after, users, knowledge, labels, lastCopyRules).check();
+                new SiteRules(world, before.orElse(null), after, users, labels).check();
                 waves.check(before.orElse(null), after, isHeard);
-                before.ifPresent(last -> new SiteRemovalRules(world, last, after).check());
+                before.ifPresent(last -> new SiteRemovalRules(world, last, after, users, labels).check());
             } catch (InvariantViolation violation) {
                 // the trace has only the decisions that have reached the log
                 before.ifPresent(last -> world.engine.trace(
@@ -321,7 +332,7 @@ public final class InvariantChecker {
     }
 
     /** Checks that a command is not older than the last one that the agent executed for the same component. */
-    public void checkCommand(String cluster, Command command) {
+    void checkCommand(String cluster, Command command) {
         Stamp last = acted.getOrDefault(place(cluster, command.component()), Stamp.NONE);
         InvariantViolation.unless(
                 !command.stamp().isBelow(last),
@@ -339,7 +350,7 @@ public final class InvariantChecker {
      *
      * @param served whether pods of the component had served there
      */
-    public void checkDeletion(String cluster, Command command, boolean served) {
+    void checkDeletion(String cluster, Command command, boolean served) {
         Retirement why = retired.get(place(cluster, command.component()) + "/" + command.stamp());
         if (why == null) {
             throw new InvariantViolation(
@@ -355,19 +366,18 @@ public final class InvariantChecker {
                 ? world.log.command(value).stamp()
                 : Stamp.NONE;
         InvariantViolation.unless(
-                world.cluster(cluster).areCommandsStalled() || !command.stamp().isBelow(currentStamp),
+                clusters.get(cluster).areCommandsStalled() || !command.stamp().isBelow(currentStamp),
                 Invariant.S10,
                 "%s deletes %s at %s, though a command at %s stands there already",
                 cluster,
                 command.component(),
                 command.stamp(),
                 currentStamp);
-        boolean replaced = !world.users.isExclusive(command.component().application())
+        boolean replaced = !users.isExclusive(command.component().application())
                 && !jobRules.hasFinished(command.component(), command.generation());
         if (replaced && served && why.wanted() && stillWanted && why.before() != CopyState.Preparing) {
             InvariantViolation.unless(
-                    world.clusters.values().stream()
-                            .anyMatch(c -> !c.name.equals(cluster) && c.serves(command.component())),
+                    clusters.all().stream().anyMatch(c -> !c.name.equals(cluster) && c.serves(command.component())),
                     Invariant.S6,
                     "%s of %s goes at %s, and no other serves",
                     command.component(),

@@ -11,8 +11,9 @@ import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimJobs;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.model.SimManifests;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -27,7 +28,9 @@ import java.util.Set;
  */
 public final class JobRules {
 
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimUsers users;
+    private final LeadKnowledge knowledge;
 
     /** The Job of each component that a lead has known to be complete when it decided. */
     private final Map<ComponentKey, JsonNode> knownComplete = new HashMap<>();
@@ -35,8 +38,10 @@ public final class JobRules {
     /** The Jobs that have really completed in some cluster, as component/hash of the manifest. */
     private final Set<String> complete = new HashSet<>();
 
-    JobRules(SimulatedFederation world) {
+    JobRules(SimEnvironment world, SimUsers users, LeadKnowledge knowledge) {
         this.world = world;
+        this.users = users;
+        this.knowledge = knowledge;
     }
 
     public void completed(ComponentKey key, String manifest) {
@@ -45,14 +50,14 @@ public final class JobRules {
     }
 
     /** Whether a version's component has no Job, or its Job has completed in some cluster. */
-    boolean hasRun(ComponentKey key, long generation) {
+    public boolean hasRun(ComponentKey key, long generation) {
         return job(key, generation)
                 .map(job -> complete.contains(key + "/" + JsonHash.of(job)))
                 .orElse(true);
     }
 
     /** Whether a version's component has nothing but a Job, and a lead has known that Job to be complete. */
-    boolean isDone(ComponentKey key, long generation) {
+    public boolean isDone(ComponentKey key, long generation) {
         return job(key, generation)
                 .filter(job -> job.equals(knownComplete.get(key)))
                 .isPresent();
@@ -60,8 +65,7 @@ public final class JobRules {
 
     /** Whether a copy has nothing but a Job that has really completed. Such a copy may be removed without a successor. */
     boolean hasFinished(ComponentKey key, long generation) {
-        return world.users
-                        .component(key, generation)
+        return users.component(key, generation)
                         .filter(component -> component.manifests().size() == 1)
                         .isPresent()
                 && job(key, generation).isPresent()
@@ -69,7 +73,7 @@ public final class JobRules {
     }
 
     private Optional<JsonNode> job(ComponentKey key, long generation) {
-        return world.users.component(key, generation).flatMap(component -> SimJobs.find(component.manifests()));
+        return users.component(key, generation).flatMap(component -> SimManifests.findJob(component.manifests()));
     }
 
     void effective(Decision before, Decision after) {
@@ -77,7 +81,7 @@ public final class JobRules {
         Invariant repeated = Invariant.Once;
         for (Copy copy : before.copies()) {
             ComponentKey key = app.component(copy.component());
-            LeadKnowledge.CopyView view = world.checker.knowledge.of(after, copy);
+            LeadKnowledge.CopyView view = knowledge.of(after, copy);
             boolean isSole = before.copiesOf(copy.component()).stream()
                     .allMatch(other -> other.equals(copy) || !other.state().runs());
             if (copy.state().runs() && isSole && view.heard() && view.says(ComponentReport::completed)) {
@@ -87,7 +91,7 @@ public final class JobRules {
             }
             checkDraining(key, copy, after, view);
         }
-        for (PlannedMove move : PlannedMove.startedBy(before, after, world.checker.knowledge)) {
+        for (PlannedMove move : PlannedMove.startedBy(before, after, knowledge)) {
             InvariantViolation.unless(
                     !runs(app.component(move.from().component()), after, move.view()),
                     move.view().blame(Invariant.Once),
@@ -125,8 +129,8 @@ public final class JobRules {
 
     /** Whether a report shows a Job that makes progress, and that the newest published version still has unchanged. */
     private boolean runs(ComponentKey key, Decision after, LeadKnowledge.CopyView view) {
-        long newest = Objects.requireNonNull(world.users.wishes.get(key.application()))
-                .generation();
+        long newest =
+                Objects.requireNonNull(users.wishes.get(key.application())).generation();
         return view.says(report ->
                 report.workOrNone().runs().stream().anyMatch(run -> run.cronJob() == null && !run.stuck())
                         && job(key, report.generation()).equals(job(key, after.generation()))

@@ -3,7 +3,7 @@ package io.qonnect.testbed.simulation.invariants;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.testbed.simulation.model.SimFleet;
+import io.qonnect.testbed.simulation.model.FleetLabels;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class LabelKnowledge {
     }
 
     /** Whether a component's tiers and affinity allow a cluster. */
-    static boolean matches(ComponentSpec component, ClusterRegistration cluster) {
+    public static boolean matches(ComponentSpec component, ClusterRegistration cluster) {
         return component.tiers().contains(cluster.tier())
                 && component.affinity().allows(cluster.name())
                 && cluster.labels().entrySet().containsAll(declared(component).entrySet());
@@ -59,7 +59,7 @@ public final class LabelKnowledge {
     private static Map<String, String> declared(ComponentSpec component) {
         return component
                 .affinity()
-                .withoutLabels(label -> label.getKey().equals(SimFleet.ARCH))
+                .withoutLabels(label -> label.getKey().equals(FleetLabels.ARCH))
                 .matchLabels();
     }
 }

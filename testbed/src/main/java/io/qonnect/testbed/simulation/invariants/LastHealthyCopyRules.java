@@ -10,7 +10,10 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.cluster.SimClusters;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.model.SimSettings;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  * judged by the agents' reports that the lead had read when it decided.
  */
 public final class LastHealthyCopyRules {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimUsers users;
+    private final SimClusters clusters;
+    private final LeadKnowledge knowledge;
+    private final JobRules jobRules;
 
     /** The last report that each lead has read, by lead/cluster/component. */
     private final Map<String, ConsumedReport> read = new HashMap<>();
@@ -40,8 +47,13 @@ public final class LastHealthyCopyRules {
         }
     }
 
-    LastHealthyCopyRules(SimulatedFederation world) {
+    LastHealthyCopyRules(
+            SimEnvironment world, SimUsers users, SimClusters clusters, LeadKnowledge knowledge, JobRules jobRules) {
         this.world = world;
+        this.users = users;
+        this.clusters = clusters;
+        this.knowledge = knowledge;
+        this.jobRules = jobRules;
     }
 
     public void read(String lead, String cluster, @Nullable ComponentReport report) {
@@ -73,7 +85,7 @@ public final class LastHealthyCopyRules {
         AppKey app = Objects.requireNonNull(after.application());
         before.ifPresent(b -> b.copies().forEach(old -> {
             check(app, b, old, after);
-            if (isWanted(after, old) && !world.users.isExclusive(app)) {
+            if (isWanted(after, old) && !users.isExclusive(app)) {
                 succession(app, b, old, after);
             }
         }));
@@ -94,8 +106,8 @@ public final class LastHealthyCopyRules {
             InvariantViolation.unless(
                     before.copies().stream()
                             .filter(c -> PlannedMove.isInSlot(c, after, now.slot()) && isServing(after, c))
-                            .anyMatch(c -> isAvailableFor(after.lead(), key, c, SimulatedFederation.DRAIN_GRACE)),
-                    world.checker.knowledge.of(after, old).blame(Invariant.S6),
+                            .anyMatch(c -> isAvailableFor(after.lead(), key, c, SimSettings.DRAIN_GRACE)),
+                    knowledge.of(after, old).blame(Invariant.S6),
                     "%s retires %s in %s, and no other has been Available for its grace",
                     after.stamp(),
                     key,
@@ -104,8 +116,8 @@ public final class LastHealthyCopyRules {
         if (old.state() == CopyState.Preparing
                 && now.state() == CopyState.Serving
                 && !isKeptForConsumer(before, old, after)
-                && !world.users.hasData(key, old.generation())
-                && !world.users.hasData(key, after.generation())) {
+                && !users.hasData(key, old.generation())
+                && !users.hasData(key, after.generation())) {
             before.copiesOf(old.component()).stream()
                     .filter(c -> PlannedMove.isInSlot(c, after, now.slot()) && works(after, key, c))
                     .forEach(replaced -> checkTakeover(key, replaced, old, after));
@@ -125,11 +137,11 @@ public final class LastHealthyCopyRules {
 
     /** Checks that a successor has proved itself, and has the addresses of the working copy that it replaces. */
     private void checkTakeover(ComponentKey key, Copy replaced, Copy successor, Decision after) {
-        LeadKnowledge.CopyView view = world.checker.knowledge.of(after, replaced);
+        LeadKnowledge.CopyView view = knowledge.of(after, replaced);
         // While the old copy has no ready pod, its users are better off with the new one. That copy then proves itself
         // in the grace period, for which the old copy stays.
         InvariantViolation.unless(
-                view.blips() || isAvailableFor(after.lead(), key, successor, SimulatedFederation.STEADY_FOR),
+                view.blips() || isAvailableFor(after.lead(), key, successor, SimSettings.STEADY_FOR),
                 Invariant.S6,
                 "%s has %s in %s take over from one that works, and it has not been Available for a while",
                 after.stamp(),
@@ -137,7 +149,7 @@ public final class LastHealthyCopyRules {
                 successor.cluster());
         InvariantViolation.unless(
                 !view.says(LastHealthyCopyRules::hasAddress)
-                        || world.checker.knowledge.of(after, successor).says(LastHealthyCopyRules::hasAddress),
+                        || knowledge.of(after, successor).says(LastHealthyCopyRules::hasAddress),
                 view.blame(Invariant.Calls),
                 "%s has %s in %s take over, where it has no address yet",
                 after.stamp(),
@@ -151,11 +163,11 @@ public final class LastHealthyCopyRules {
 
     /** Whether a {@link Copy} certainly serves, apart from a blip: its cluster is connected and has been undisturbed for a while. */
     boolean works(Decision after, ComponentKey key, Copy copy) {
-        LeadKnowledge.CopyView view = world.checker.knowledge.of(after, copy);
+        LeadKnowledge.CopyView view = knowledge.of(after, copy);
         return (copy.state() == CopyState.Serving || copy.state() == CopyState.Draining)
                 && view.isAvailable(copy)
                 && view.heard()
-                && world.cluster(copy.cluster()).runsCleanly(key).isPresent();
+                && clusters.get(copy.cluster()).runsCleanly(key).isPresent();
     }
 
     private boolean isAvailableFor(String lead, ComponentKey key, Copy copy, Duration grace) {
@@ -181,8 +193,8 @@ public final class LastHealthyCopyRules {
         if (served
                 && now == CopyState.Retired
                 && isWanted(after, old)
-                && !world.checker.jobRules.hasFinished(key, old.generation())
-                && !world.users.isExclusive(app)) {
+                && !jobRules.hasFinished(key, old.generation())
+                && !users.isExclusive(app)) {
             InvariantViolation.unless(
                     !isReportedAvailable(after.lead(), key, old)
                             || before.copies().stream()
@@ -198,7 +210,7 @@ public final class LastHealthyCopyRules {
         }
         if (old.state() == CopyState.Stranded && now == CopyState.Serving) {
             InvariantViolation.unless(
-                    !world.cluster(old.cluster()).returnedWithout(key),
+                    !clusters.get(old.cluster()).returnedWithout(key),
                     Invariant.S6,
                     "%s has %s serve in %s again, where it has not run since before that cluster returned",
                     after.stamp(),

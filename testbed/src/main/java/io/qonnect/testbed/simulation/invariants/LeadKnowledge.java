@@ -9,9 +9,9 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
+import io.qonnect.testbed.simulation.Fault;
 import io.qonnect.testbed.simulation.Invariant;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.faults.Fault;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -74,7 +74,7 @@ public final class LeadKnowledge {
         Fault disturbance;
     }
 
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
     private final IdentityHashMap<Object, Fault> disturbances = new IdentityHashMap<>();
 
     /** The reports by lead/cluster/component, and by lead/cluster/application. */
@@ -85,7 +85,7 @@ public final class LeadKnowledge {
     /** The lead's knowledge of the previous decision's copies when it decided, by term/sequence/component/cluster. */
     private final Map<String, CopyView> whenDecided = new HashMap<>();
 
-    LeadKnowledge(SimulatedFederation world) {
+    LeadKnowledge(SimEnvironment world) {
         this.world = world;
     }
 

@@ -9,8 +9,9 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
 import io.qonnect.testbed.simulation.model.SimKafkaTopics;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * record is lost or readers ignore it.
  */
 public final class LeadRules {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimUsers users;
 
     /** Leadership terms in which the lead was notified that an append had an unknown outcome. */
     private final Set<String> termsWithUnknownAppend = new HashSet<>();
 
-    LeadRules(SimulatedFederation world) {
+    LeadRules(SimEnvironment world, SimUsers users) {
         this.world = world;
+        this.users = users;
     }
 
     /**
@@ -140,8 +143,7 @@ public final class LeadRules {
         Command command = world.log.command(value);
         InvariantViolation.unless(
                 command.action() != Command.Action.Run
-                        || world.users
-                                .component(command.component(), command.generation())
+                        || users.component(command.component(), command.generation())
                                 .filter(spec -> images(spec.manifests()).equals(images(command.objects())))
                                 .isPresent(),
                 Invariant.S3,

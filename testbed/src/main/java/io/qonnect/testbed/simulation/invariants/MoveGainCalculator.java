@@ -10,7 +10,7 @@ import java.util.List;
  * Computes the gain of a move independently of the code that decides on moves. Each application of the simulation has
  * exactly one objective.
  */
-final class MoveGainCalculator {
+public final class MoveGainCalculator {
     private MoveGainCalculator() {}
 
     /**
@@ -19,7 +19,7 @@ final class MoveGainCalculator {
      * returns the mean of their gains. Returns NaN if the clusters cannot be compared, for example because a value is
      * outdated.
      */
-    static double of(CandidateCluster to, CandidateCluster from) {
+    public static double of(CandidateCluster to, CandidateCluster from) {
         if (to.terms().size() != 1 || from.terms().size() != 1) {
             return Double.NaN;
         }

@@ -5,13 +5,15 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.ApplicationVersionHistory;
-import io.qonnect.testbed.simulation.model.SimObjectInventory;
+import io.qonnect.testbed.simulation.cluster.LiveObject;
+import io.qonnect.testbed.simulation.cluster.SimClusters;
+import io.qonnect.testbed.simulation.users.ApplicationVersionHistory;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,20 +23,26 @@ import java.util.Objects;
  * Checks that a Kubernetes object is not lost when a new application version lists it under another component. The
  * checks use the published versions and the actual content of the clusters, not the lead's own record of objects.
  */
-public final class ObjectHandoverRules {
-    private final SimulatedFederation world;
+final class ObjectHandoverRules {
+    private final SimUsers users;
+    private final SimClusters clusters;
+    private final DecisionLogReducer reducer;
+    private final JobRules jobRules;
     private final Map<Stamp, Decision> decisions = new HashMap<>();
 
-    ObjectHandoverRules(SimulatedFederation world) {
-        this.world = world;
+    ObjectHandoverRules(SimUsers users, SimClusters clusters, DecisionLogReducer reducer, JobRules jobRules) {
+        this.users = users;
+        this.clusters = clusters;
+        this.reducer = reducer;
+        this.jobRules = jobRules;
     }
 
     void effective(Decision decision) {
         AppKey app = Objects.requireNonNull(decision.application());
         decisions.put(decision.stamp(), decision);
         for (Copy copy : decision.copies()) {
-            if (copy.state() == CopyState.Serving && world.users.isRegrouped(app)) {
-                world.cluster(copy.cluster())
+            if (copy.state() == CopyState.Serving && users.isRegrouped(app)) {
+                clusters.get(copy.cluster())
                         .inventory
                         .objectsOf(app.component(copy.component()))
                         .values()
@@ -48,13 +56,13 @@ public final class ObjectHandoverRules {
      * must not be deleted. Nor must an object that another component is to take over in the same cluster. Any other
      * object must already serve elsewhere, unless it is of a kind that components can share.
      */
-    public void checkDeletion(String cluster, Command command, String id, SimObjectInventory.LiveObject object) {
+    void checkDeletion(String cluster, Command command, String id, LiveObject object) {
         AppKey app = command.component().application();
         Decision cause = decisions.get(command.stamp());
-        ApplicationVersionHistory versions = world.users.versions;
+        ApplicationVersionHistory versions = users.versions;
         if (cause == null
                 || !object.reliedOn
-                || world.checker.jobRules.hasFinished(command.component(), object.generation)
+                || jobRules.hasFinished(command.component(), object.generation)
                 || !versions.listsThroughout(app, id, object.generation, cause.generation())) {
             return;
         }
@@ -64,8 +72,7 @@ public final class ObjectHandoverRules {
                 !ObjectIds.isClaim(id), Invariant.Handover, "%s with its data, and every version lists it", deletion);
         // also consult the newest decision: by the time a late command arrives, the copy that was to take over the
         // object may have been stopped
-        List<Copy> present =
-                world.checker.reducer.decision(app).map(Decision::copies).orElse(List.of());
+        List<Copy> present = reducer.decision(app).map(Decision::copies).orElse(List.of());
         for (Copy copy : cause.copies()) {
             InvariantViolation.unless(
                     !(copy.cluster().equals(cluster)
@@ -85,7 +92,7 @@ public final class ObjectHandoverRules {
         InvariantViolation.unless(
                 ObjectIds.isShareable(id)
                         || !versions.listsThroughout(app, id, object.generation, Long.MAX_VALUE)
-                        || world.clusters.values().stream().anyMatch(other -> other.inventory.serves(app, id)),
+                        || clusters.all().stream().anyMatch(other -> other.inventory.serves(app, id)),
                 Invariant.Handover,
                 "%s; every version lists it, and it serves nowhere else",
                 deletion);
@@ -99,6 +106,6 @@ public final class ObjectHandoverRules {
         return cause.copiesOf(recipient.component()).stream()
                 .anyMatch(other -> other.state() == CopyState.Serving
                         && !other.cluster().equals(recipient.cluster())
-                        && world.cluster(other.cluster()).inventory.serves(app, id));
+                        && clusters.get(other.cluster()).inventory.serves(app, id));
     }
 }

@@ -5,15 +5,15 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.model.SimMemberCluster;
+import io.qonnect.testbed.simulation.cluster.SimMemberCluster;
 
 /** Checks the deletion of an object that a new version has dropped against the pods that the cluster really has. */
-public final class PruningRules {
+final class PruningRules {
 
     private PruningRules() {}
 
     /** Checks that no pod mounts the object, and that a workload with a ready pod goes only when its successors have ready pods. */
-    public static void checkDeletion(SimMemberCluster cluster, Command command, String id) {
+    static void checkDeletion(SimMemberCluster cluster, Command command, String id) {
         AppKey app = command.component().application();
         String deletion = "%s deletes %s of %s at %s"
                 .formatted(

@@ -15,8 +15,9 @@ import io.qonnect.planner.output.NetworkingOutputRecord;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimCrossClusterLinks;
+import io.qonnect.testbed.simulation.cluster.SimCrossClusterLinks;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,16 +36,24 @@ import org.jspecify.annotations.Nullable;
  * every Service.
  */
 public final class ServiceReachabilityRules {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
+    private final SimUsers users;
+    private final LeadKnowledge knowledge;
+    private final LastHealthyCopyRules lastCopyRules;
+    private final SiteWaits siteWaits;
     private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
 
-    public ServiceReachabilityRules(SimulatedFederation world) {
+    ServiceReachabilityRules(
+            SimEnvironment world,
+            SimUsers users,
+            LeadKnowledge knowledge,
+            LastHealthyCopyRules lastCopyRules,
+            SiteWaits siteWaits) {
         this.world = world;
-    }
-
-    /** Forgets all reports, because the lead was killed. */
-    public void forget() {
-        reports.clear();
+        this.users = users;
+        this.knowledge = knowledge;
+        this.lastCopyRules = lastCopyRules;
+        this.siteWaits = siteWaits;
     }
 
     public void onReport(String cluster, @Nullable LinkReport report) {
@@ -71,7 +80,7 @@ public final class ServiceReachabilityRules {
      */
     public void checkDecision(Decision before, Decision after, Predicate<String> isReporting) {
         AppKey app = Objects.requireNonNull(after.application());
-        if (!world.linked || world.users.isExclusive(app) || before.generation() != after.generation()) {
+        if (!world.linked || users.isExclusive(app) || before.generation() != after.generation()) {
             return;
         }
         for (Copy old : before.copies()) {
@@ -85,7 +94,7 @@ public final class ServiceReachabilityRules {
                     && !now.claims()) {
                 before.copies().stream()
                         .filter(other -> PlannedMove.isInSlot(other, after, now.slot())
-                                && world.checker.lastCopyRules.works(after, app.component(other.component()), other))
+                                && lastCopyRules.works(after, app.component(other.component()), other))
                         .forEach(replaced -> {
                             checkProviders(app, replaced, now, after);
                             checkExports(app, replaced, now, before, after);
@@ -103,11 +112,11 @@ public final class ServiceReachabilityRules {
             if (caller.state() == CopyState.Serving
                     && CopyTransitionChecker.isChosen(after, caller)
                     && makesCalls(caller, after)
-                    && !world.checker.siteWaits.isOver(after, draining, caller)
+                    && !siteWaits.isOver(after, draining, caller)
                     && isReporting.test(caller.cluster())) {
                 InvariantViolation.unless(
                         report(app, caller.cluster()).routes().stream()
-                                .filter(route -> world.users.versions.listsThroughout(
+                                .filter(route -> users.versions.listsThroughout(
                                         app, "Service/" + route.service(), after.generation(), Long.MAX_VALUE))
                                 .noneMatch(route -> route.component().equals(draining.component())
                                         && route.cluster().equals(draining.cluster())),
@@ -128,16 +137,14 @@ public final class ServiceReachabilityRules {
      */
     private void checkProviders(AppKey app, Copy replaced, Copy successor, Decision after) {
         for (ServiceRoute previousRoute : report(app, replaced.cluster()).routes()) {
-            String provider =
-                    world.users.versions.lister(app, "Service/" + previousRoute.service(), after.generation());
-            boolean blips = world.checker.knowledge.exportedUntilBlip(
-                    after.lead(), app, previousRoute.cluster(), previousRoute.service());
+            String provider = users.versions.lister(app, "Service/" + previousRoute.service(), after.generation());
+            boolean blips =
+                    knowledge.exportedUntilBlip(after.lead(), app, previousRoute.cluster(), previousRoute.service());
             if (provider != null
-                    && world.users.versions.listsThroughout(
+                    && users.versions.listsThroughout(
                             app, "Service/" + previousRoute.service(), after.generation(), Long.MAX_VALUE)
                     && !provider.equals(successor.component())
-                    && world.users
-                            .component(app.component(provider), after.generation())
+                    && users.component(app.component(provider), after.generation())
                             .filter(ComponentSpec::runsAtAllSites)
                             .isEmpty()
                     && (blips || exports(app, previousRoute.cluster(), previousRoute.service()))) {
@@ -146,9 +153,7 @@ public final class ServiceReachabilityRules {
                         report(app, successor.cluster()).routes().stream()
                                 .anyMatch(has ->
                                         has.service().equals(previousRoute.service()) && (blips || !has.empty())),
-                        blips
-                                ? Invariant.Blip
-                                : world.checker.knowledge.of(after, replaced).blame(Invariant.Calls),
+                        blips ? Invariant.Blip : knowledge.of(after, replaced).blame(Invariant.Calls),
                         "%s lets %s of %s take over in %s, from where calls to %s fail",
                         after.stamp().text(),
                         successor.component(),
@@ -161,8 +166,8 @@ public final class ServiceReachabilityRules {
 
     /** Checks that the Services which callers in other clusters reach in the old copy have endpoints in the new one. */
     private void checkExports(AppKey app, Copy replaced, Copy successor, Decision before, Decision after) {
-        for (String service : world.users.versions.services(app, successor)) {
-            boolean blips = world.checker.knowledge.exportedUntilBlip(after.lead(), app, replaced.cluster(), service);
+        for (String service : users.versions.services(app, successor)) {
+            boolean blips = knowledge.exportedUntilBlip(after.lead(), app, replaced.cluster(), service);
             boolean isCalled = after.copies().stream()
                     .filter(caller -> isSettledCaller(caller, before, after)
                             && !caller.cluster().equals(replaced.cluster()))
@@ -172,14 +177,11 @@ public final class ServiceReachabilityRules {
                             && route.cluster().equals(replaced.cluster()));
             if (isCalled
                     && (blips || exports(app, replaced.cluster(), service))
-                    && world.users.versions.listsThroughout(
-                            app, "Service/" + service, after.generation(), Long.MAX_VALUE)
-                    && !world.users.isRegrouped(app)) {
+                    && users.versions.listsThroughout(app, "Service/" + service, after.generation(), Long.MAX_VALUE)
+                    && !users.isRegrouped(app)) {
                 InvariantViolation.unless(
                         exports(app, successor.cluster(), service),
-                        blips
-                                ? Invariant.Blip
-                                : world.checker.knowledge.of(after, replaced).blame(Invariant.Calls),
+                        blips ? Invariant.Blip : knowledge.of(after, replaced).blame(Invariant.Calls),
                         "%s lets %s of %s take over in %s, where callers cannot reach %s",
                         after.stamp().text(),
                         successor.component(),
@@ -198,14 +200,13 @@ public final class ServiceReachabilityRules {
                 && copy.state() == CopyState.Serving
                 && CopyTransitionChecker.isChosen(before, copy)
                 && CopyTransitionChecker.isChosen(after, copy)
-                && world.checker.knowledge.of(after, copy).heard()
+                && knowledge.of(after, copy).heard()
                 && makesCalls(copy, after);
     }
 
     /** Whether a copy has a workload. A component with nothing but a Job makes no calls once the Job is complete. */
     private boolean makesCalls(Copy copy, Decision decision) {
-        return !world.users
-                .versions
+        return !users.versions
                 .services(Objects.requireNonNull(decision.application()), copy)
                 .isEmpty();
     }
@@ -235,17 +236,15 @@ public final class ServiceReachabilityRules {
         for (Copy stranded : running.stream()
                 .filter(copy -> copy.state() == CopyState.Stranded)
                 .toList()) {
-            for (String service : world.users.versions.services(app, stranded)) {
-                if (world.users.versions.lister(app, "Service/" + service, decision.generation()) != null
+            for (String service : users.versions.services(app, stranded)) {
+                if (users.versions.lister(app, "Service/" + service, decision.generation()) != null
                         && isOnlyProvider(app, service, stranded, running, record.cluster(), decision)
                         && !isHandedToRetiredCopy(app, service, stranded, decisions)) {
                     world.count("calls kept with a silent cluster");
                     InvariantViolation.unless(
                             SimCrossClusterLinks.addresses(
                                             Json.tryRead(value, Links.class).orElseThrow(), service)
-                                    .contains(world.cluster(stranded.cluster())
-                                            .links
-                                            .address()),
+                                    .contains(world.addressOf(stranded.cluster())),
                             Invariant.Calls,
                             "%s loses the only endpoints of %s of %s, which are in %s",
                             record.cluster(),
@@ -293,7 +292,7 @@ public final class ServiceReachabilityRules {
                 .anyMatch(recipient -> recipient.cluster().equals(donor.cluster())
                         && recipient.generation() > donor.generation()
                         && !recipient.state().runs()
-                        && world.users.versions.services(app, recipient).contains(service));
+                        && users.versions.services(app, recipient).contains(service));
     }
 
     /**
@@ -307,15 +306,14 @@ public final class ServiceReachabilityRules {
                 && exports(app, stranded.cluster(), service)
                 && running.stream()
                         .filter(copy -> !copy.equals(stranded))
-                        .noneMatch(copy ->
-                                ((world.users.versions.services(app, copy).contains(service)
-                                                        || decision.objectsOf(copy.component(), copy.cluster())
-                                                                .held()
-                                                                .contains("Service/" + service))
-                                                && (stranded.claims()
-                                                        || copy.claims()
-                                                        || copy.cluster().equals(caller)))
-                                        || (exports(app, copy.cluster(), service)
-                                                && !copy.cluster().equals(stranded.cluster())));
+                        .noneMatch(copy -> ((users.versions.services(app, copy).contains(service)
+                                                || decision.objectsOf(copy.component(), copy.cluster())
+                                                        .held()
+                                                        .contains("Service/" + service))
+                                        && (stranded.claims()
+                                                || copy.claims()
+                                                || copy.cluster().equals(caller)))
+                                || (exports(app, copy.cluster(), service)
+                                        && !copy.cluster().equals(stranded.cluster())));
     }
 }

@@ -10,19 +10,24 @@ import io.qonnect.kb.decision.Rollout;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.List;
 
 /** Checks the part of {@link Invariant#Waves} that is about the sites which a version takes away. */
 final class SiteRemovalRules {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
     private final Decision before;
     private final Decision after;
+    private final SimUsers users;
+    private final LabelKnowledge labels;
 
-    SiteRemovalRules(SimulatedFederation world, Decision before, Decision after) {
+    SiteRemovalRules(SimEnvironment world, Decision before, Decision after, SimUsers users, LabelKnowledge labels) {
         this.world = world;
         this.before = before;
         this.after = after;
+        this.users = users;
+        this.labels = labels;
     }
 
     void check() {
@@ -31,8 +36,8 @@ final class SiteRemovalRules {
         if (last == null || rollout == null || last.baseline() == null || last.baseline() == rollout.generation()) {
             return;
         }
-        ApplicationSpec wish = world.users.spec(rollout.generation()).orElseThrow();
-        ApplicationSpec baseline = world.users.spec(last.baseline()).orElse(null);
+        ApplicationSpec wish = users.spec(rollout.generation()).orElseThrow();
+        ApplicationSpec baseline = users.spec(last.baseline()).orElse(null);
         RolloutSpec waves = wish.rollout();
         if (baseline == null || waves == null) {
             return;
@@ -51,7 +56,7 @@ final class SiteRemovalRules {
                 .filter(copy -> copy.slot().isSite()
                         && copy.state() == CopyState.Serving
                         && !stays(after, copy.component(), copy.cluster())
-                        && world.checker.labels.mayStay(after.lead(), copy.cluster(), old))
+                        && labels.mayStay(after.lead(), copy.cluster(), old))
                 .map(Copy::cluster)
                 .toList();
         if (!removed.isEmpty()) {

@@ -8,28 +8,31 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimUsers;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.model.SimManifests;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks {@link Invariant#Site} for one decision, by what its lead has read, and that a site keeps its claims. */
 final class SiteRules {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
     private final @Nullable Decision before;
     private final Decision after;
+    private final SimUsers users;
+    private final LabelKnowledge labels;
 
-    SiteRules(SimulatedFederation world, @Nullable Decision before, Decision after) {
+    SiteRules(SimEnvironment world, @Nullable Decision before, Decision after, SimUsers users, LabelKnowledge labels) {
         this.world = world;
         this.before = before;
         this.after = after;
+        this.users = users;
+        this.labels = labels;
     }
 
     void check() {
-        for (ComponentSpec component : world.users
-                .spec(after.generation())
-                .map(ApplicationSpec::components)
-                .orElse(List.of())) {
+        for (ComponentSpec component :
+                users.spec(after.generation()).map(ApplicationSpec::components).orElse(List.of())) {
             if (component.runsAtAllSites()) {
                 if (before != null
                         && before.choice(component.name()) != null
@@ -56,7 +59,7 @@ final class SiteRules {
         if (copy.state() == CopyState.Retired && (old == null || old.state().runs())) {
             world.count("site stopped");
             InvariantViolation.unless(
-                    !world.checker.labels.mayStay(after.lead(), copy.cluster(), component),
+                    !labels.mayStay(after.lead(), copy.cluster(), component),
                     Invariant.Site,
                     "%s stops %s, which matches and is not drained",
                     after.stamp().text(),
@@ -65,7 +68,7 @@ final class SiteRules {
                     old == null
                             || old.slot().isSite()
                             || old.state() != CopyState.Serving
-                            || world.checker.labels.drains(after.lead(), copy.cluster())
+                            || labels.drains(after.lead(), copy.cluster())
                             || after.copiesOf(copy.component()).stream()
                                     .anyMatch(other -> other.state() == CopyState.Serving),
                     Invariant.S6,
@@ -73,7 +76,7 @@ final class SiteRules {
                     after.stamp().text(),
                     site);
             InvariantViolation.unless(
-                    !copy.permanent() || !ObjectIds.listedBy(component).contains(SimUsers.CLAIM),
+                    !copy.permanent() || !ObjectIds.listedBy(component).contains(SimManifests.CLAIM),
                     Invariant.Data,
                     "%s stops %s with its claim",
                     after.stamp().text(),

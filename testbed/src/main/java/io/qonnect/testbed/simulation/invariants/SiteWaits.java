@@ -4,7 +4,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.testbed.history.CopyTransitionChecker;
-import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimSettings;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class SiteWaits {
                 && !after.at()
                         .isBefore(replacedAt
                                 .getOrDefault(key(after, old), after.at())
-                                .plus(SimulatedFederation.START_DEADLINE));
+                                .plus(SimSettings.START_DEADLINE));
     }
 
     private static String key(Decision decision, Copy copy) {

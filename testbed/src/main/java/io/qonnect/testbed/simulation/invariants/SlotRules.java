@@ -13,28 +13,42 @@ import io.qonnect.kb.decision.Slot;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Checks {@link Invariant#Apart} and {@link Invariant#Count} for one decision, by what its lead has read. */
 final class SlotRules {
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
     private final @Nullable Decision before;
     private final Decision after;
+    private final SimUsers users;
+    private final LeadKnowledge knowledge;
+    private final LabelKnowledge labels;
+    private final LastHealthyCopyRules lastCopyRules;
 
-    SlotRules(SimulatedFederation world, @Nullable Decision before, Decision after) {
+    SlotRules(
+            SimEnvironment world,
+            @Nullable Decision before,
+            Decision after,
+            SimUsers users,
+            LeadKnowledge knowledge,
+            LabelKnowledge labels,
+            LastHealthyCopyRules lastCopyRules) {
         this.world = world;
         this.before = before;
         this.after = after;
+        this.users = users;
+        this.knowledge = knowledge;
+        this.labels = labels;
+        this.lastCopyRules = lastCopyRules;
     }
 
     void check() {
-        for (ComponentSpec component : world.users
-                .spec(after.generation())
-                .map(ApplicationSpec::components)
-                .orElse(List.of())) {
+        for (ComponentSpec component :
+                users.spec(after.generation()).map(ApplicationSpec::components).orElse(List.of())) {
             if (!component.runsAtAllSites()) {
                 Spread spread = Objects.requireNonNullElse(component.spread(), Spread.over(1, null));
                 checkApart(component.name(), spread);
@@ -70,7 +84,7 @@ final class SlotRules {
 
     private boolean starts(ClusterChoice choice) {
         if (before == null) {
-            return !world.checker.lastCopyRules.isReported(
+            return !lastCopyRules.isReported(
                     after.lead(),
                     Objects.requireNonNull(after.application()).component(choice.component()),
                     choice.cluster());
@@ -85,14 +99,14 @@ final class SlotRules {
         String label = spread.across();
         return label == null
                 ? cluster
-                : world.checker.labels.value(after.lead(), cluster, label).orElse(cluster);
+                : labels.value(after.lead(), cluster, label).orElse(cluster);
     }
 
     /** Checks that as many copies go on serving as slots had a working copy, up to the wanted number. */
     private void checkCount(Decision last, String component, Spread spread) {
         List<Copy> working = last.copiesOf(component).stream()
                 .filter(copy -> {
-                    LeadKnowledge.CopyView view = world.checker.knowledge.of(after, copy);
+                    LeadKnowledge.CopyView view = knowledge.of(after, copy);
                     return copy.state() == CopyState.Serving && view.heard() && view.isAvailable(copy);
                 })
                 .toList();
@@ -114,7 +128,7 @@ final class SlotRules {
 
     /** Checks that no slot begins a move for gain while a sibling's new copy is starting. */
     private void checkOneMove(Decision last, String component) {
-        for (PlannedMove move : PlannedMove.startedBy(last, after, world.checker.knowledge)) {
+        for (PlannedMove move : PlannedMove.startedBy(last, after, knowledge)) {
             Slot slot = move.to().slot();
             if (!slot.component().equals(component)
                     || move.from().state() != CopyState.Serving

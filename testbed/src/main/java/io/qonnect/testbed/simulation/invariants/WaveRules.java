@@ -14,8 +14,9 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.testbed.history.CopyTransitionChecker;
 import io.qonnect.testbed.simulation.Invariant;
 import io.qonnect.testbed.simulation.InvariantViolation;
-import io.qonnect.testbed.simulation.SimulatedFederation;
-import io.qonnect.testbed.simulation.model.SimUsers;
+import io.qonnect.testbed.simulation.model.SimEnvironment;
+import io.qonnect.testbed.simulation.model.SimManifests;
+import io.qonnect.testbed.simulation.users.SimUsers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,8 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Checks {@link Invariant#Waves}. The time of a soak is taken from the agents' reports as they reach Kafka, which no lead
  * can have read earlier.
  */
-public final class WaveRules {
-    private final SimulatedFederation world;
+final class WaveRules {
+    private final SimEnvironment world;
+    private final SimUsers users;
+    private final LeadKnowledge knowledge;
 
     /** When each command was first reported Available, by cluster/component. */
     private final Map<String, NavigableMap<Stamp, Long>> availableAt = new HashMap<>();
@@ -39,11 +42,13 @@ public final class WaveRules {
     /** The first command that gave each copy its present generation, by term/sequence of a decision and component/cluster. */
     private final Map<String, Map<String, Stamp>> updatedBy = new HashMap<>();
 
-    WaveRules(SimulatedFederation world) {
+    WaveRules(SimEnvironment world, SimUsers users, LeadKnowledge knowledge) {
         this.world = world;
+        this.users = users;
+        this.knowledge = knowledge;
     }
 
-    public void reported(String cluster, ComponentReport report) {
+    void reported(String cluster, ComponentReport report) {
         if (world.spread && report.condition() == CopyCondition.Available) {
             availableAt
                     .computeIfAbsent(cluster + "/" + report.component(), none -> new TreeMap<>())
@@ -61,10 +66,8 @@ public final class WaveRules {
         countPaths(last, rollout);
         after.copies().forEach(copy -> checkClaim(before.copy(copy.component(), copy.cluster()), copy, after));
 
-        RolloutSpec spec = world.users
-                .spec(rollout.generation())
-                .map(ApplicationSpec::rollout)
-                .orElse(null);
+        RolloutSpec spec =
+                users.spec(rollout.generation()).map(ApplicationSpec::rollout).orElse(null);
         Long baseline = last == null ? null : last.baseline();
         if (spec == null || last == null || baseline == null || baseline == rollout.generation()) {
             return;
@@ -109,10 +112,9 @@ public final class WaveRules {
     private void checkStaged(Decision before, Decision after, long baseline) {
         Rollout rollout = Objects.requireNonNull(after.rollout());
         for (ComponentSpec wanted :
-                world.users.spec(rollout.generation()).orElseThrow().components()) {
+                users.spec(rollout.generation()).orElseThrow().components()) {
             ComponentKey key = Objects.requireNonNull(after.application()).component(wanted.name());
-            boolean changed = world.users
-                    .component(key, baseline)
+            boolean changed = users.component(key, baseline)
                     .filter(old -> !old.manifests().equals(wanted.manifests()))
                     .isPresent();
             boolean serves = after.copiesOf(wanted.name()).stream()
@@ -151,7 +153,7 @@ public final class WaveRules {
                 world.count("site skipped by a wave");
             } else if (now != null && CopyTransitionChecker.isChosen(after, now) && copy.wasAvailable()) {
                 boolean excused = copy.slot().isSite()
-                        && world.checker.knowledge.of(after, copy).isAvailable(copy)
+                        && knowledge.of(after, copy).isAvailable(copy)
                         && 2 * soaked
                                 > wave.stream()
                                         .filter(other -> other.wasAvailable() && isHeard.test(other.cluster()))
@@ -230,9 +232,9 @@ public final class WaveRules {
                 old == null
                         || !old.state().runs()
                         || !copy.state().runs()
-                        || !world.users.hasData(key, old.generation())
-                        || !world.users.hasData(key, after.generation())
-                        || world.users.hasData(key, copy.generation())
+                        || !users.hasData(key, old.generation())
+                        || !users.hasData(key, after.generation())
+                        || users.hasData(key, copy.generation())
                         || holdsClaimForNewAddress(old, copy, after),
                 Invariant.Waves,
                 "%s takes %s in %s to generation %d, which lacks its claim",
@@ -247,7 +249,7 @@ public final class WaveRules {
         Rollout rollout = Objects.requireNonNull(after.rollout());
         return old.generation() != rollout.generation()
                 && !old.bindings().equals(copy.bindings())
-                && after.objectsOf(copy.component(), copy.cluster()).held().contains(SimUsers.CLAIM);
+                && after.objectsOf(copy.component(), copy.cluster()).held().contains(SimManifests.CLAIM);
     }
 
     private void countPaths(@Nullable Rollout last, Rollout rollout) {

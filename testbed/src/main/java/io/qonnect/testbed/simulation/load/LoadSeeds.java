@@ -2,7 +2,7 @@ package io.qonnect.testbed.simulation.load;
 
 import io.qonnect.testbed.mutant.SeedRunner;
 import io.qonnect.testbed.mutant.SimulationFinding;
-import io.qonnect.testbed.simulation.SimulationSeeds;
+import io.qonnect.testbed.simulation.federation.SimulationSeeds;
 import java.util.Optional;
 
 /** Runs seeds of the {@link LoadSimulation} for the mutation tests, which load this class by name. */

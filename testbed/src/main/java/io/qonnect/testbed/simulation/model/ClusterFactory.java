@@ -2,12 +2,9 @@ package io.qonnect.testbed.simulation.model;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
-import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,18 +41,6 @@ public final class ClusterFactory {
                 profile.cluster() + ".example",
                 profile.labels(),
                 Map.of());
-    }
-
-    /**
-     * Returns the allocatable resources of the cluster's node. The values are those of the QONNECT paper, or barely
-     * enough for a few pods if clusters can run out of room in this run.
-     */
-    static Resources allocatable(SimulatedFederation world, ClusterProfile template) {
-        Resources all = template.capacity().allocatable();
-        long pods = world.crowded ? world.engine.random("room").nextLong(3, 11) : 0;
-        return pods == 0
-                ? all
-                : new Resources(Bookinfo.REQUEST.cpuMillis() * pods, all.memoryBytes(), all.storageBytes(), all.pods());
     }
 
     private static ClusterProfile named(ClusterProfile template, String name) {

@@ -26,7 +26,7 @@ public final class SimEtcd {
     }
 
     /** Creates the leader key if it is absent and returns the epoch; empty if another lease holds the key. */
-    OptionalLong campaign(String lease) {
+    public OptionalLong campaign(String lease) {
         expire();
         if (holder != null) {
             return OptionalLong.empty();
@@ -38,7 +38,7 @@ public final class SimEtcd {
     }
 
     /** Renews a lease; returns false if the lease no longer exists. */
-    boolean renew(String lease) {
+    public boolean renew(String lease) {
         expire();
         if (!lease.equals(holder)) {
             return false;
@@ -47,7 +47,7 @@ public final class SimEtcd {
         return true;
     }
 
-    void revoke(String lease) {
+    public void revoke(String lease) {
         if (lease.equals(holder)) {
             holder = null;
         }

@@ -27,8 +27,8 @@ public final class SimKafkaTopics {
     public static final String CLUSTERS = "clusters";
     public static final String PROFILES = "cluster-profiles";
     public static final String SHEETS = "score-sheets";
-    static final String READINGS = "readings";
-    static final String RESCORE = "rescore";
+    public static final String READINGS = "readings";
+    public static final String RESCORE = "rescore";
     public static final String ORDERS = "orders";
     public static final String DECISIONS = "decisions";
     public static final String PLACEMENTS = "placements";
@@ -84,7 +84,7 @@ public final class SimKafkaTopics {
     }
 
     /** Returns the first available offset. */
-    int start(String topic) {
+    public int start(String topic) {
         return starts.getOrDefault(topic, 0);
     }
 

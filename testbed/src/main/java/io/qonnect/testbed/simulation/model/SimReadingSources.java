@@ -9,7 +9,6 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
-import io.qonnect.testbed.simulation.SimulatedFederation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +44,7 @@ public final class SimReadingSources {
 
     public static final double HIGHEST = 3.5;
 
-    private final SimulatedFederation world;
+    private final SimEnvironment world;
     private final DiscreteEventEngine engine;
     private final SplittableRandom random;
     private final Map<String, Meter> meters = new TreeMap<>();
@@ -63,19 +62,19 @@ public final class SimReadingSources {
         int inRow;
     }
 
-    public SimReadingSources(SimulatedFederation world) {
+    public SimReadingSources(SimEnvironment world) {
         this.world = world;
         this.engine = world.engine;
         this.random = engine.random(RANDOM);
     }
 
     /** Returns the current time for metric timestamps, which passes 60 times as fast as the simulated time. */
-    Instant time() {
+    public Instant time() {
         return Instant.EPOCH.plusNanos(engine.now() * SPEED);
     }
 
     public void start() {
-        for (String cluster : world.clusters.keySet()) {
+        for (String cluster : world.clusterNames()) {
             Meter meter = new Meter();
             meter.value = random.nextDouble(LOWEST, HIGHEST);
             meters.put(cluster, meter);
@@ -173,9 +172,9 @@ public final class SimReadingSources {
     }
 
     /** A record of the {@code readings} topic with the broker's timestamp. */
-    static final class SentReading {
-        final Instant at;
-        final byte[] value;
+    public static final class SentReading {
+        public final Instant at;
+        public final byte[] value;
 
         private SentReading(Instant at, byte[] value) {
             this.at = at;

@@ -1,6 +1,4 @@
-/**
- * Models of Kafka, etcd, clusters and users, which form the environment of the production classes in the simulation.
- */
+/** The environment of a simulated federation: Kafka, etcd, sources of readings, and what the seed has drawn. */
 @NullMarked
 package io.qonnect.testbed.simulation.model;
 

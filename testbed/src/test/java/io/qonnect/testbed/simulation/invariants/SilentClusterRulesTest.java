@@ -14,7 +14,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.testbed.simulation.DiscreteEventEngine;
 import io.qonnect.testbed.simulation.Shops;
-import io.qonnect.testbed.simulation.model.SimNode;
+import io.qonnect.testbed.simulation.cluster.SimNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
