@@ -6,7 +6,7 @@ import { ApplicationLink, ClusterLink, Time } from '../parts/links.js';
 import { Status } from '../parts/status.js';
 import { ChoiceFilter, PagedTable, PeriodFilter, TextFilter, usePeriod } from '../parts/table.js';
 
-/** @type {import('../parts/table.js').Columns<FederationEvent>} */
+/** @type {import('../parts/table.js').Columns<Api.Event>} */
 const COLUMNS = [
   ['Time', ({ at }) => html`<span class="muted"><${Time} at=${at} /></span>`, 'short'],
   [

@@ -5,7 +5,7 @@ import { Empty, PageHead } from '../parts/layout.js';
 import { ComponentLink, NONE, Route, Time } from '../parts/links.js';
 import { PagedTable, PeriodFilter, TextFilter, usePeriod } from '../parts/table.js';
 
-/** @type {import('../parts/table.js').Columns<Move>} */
+/** @type {import('../parts/table.js').Columns<Api.Move>} */
 const COLUMNS = [
   ['Time', ({ at }) => html`<span class="muted"><${Time} at=${at} /></span>`, 'short'],
   ['Component', (move) => html`<${ComponentLink} ...${move} />`, 'short'],

@@ -12,7 +12,7 @@ export function AdviceCard() {
   return html`
     <${Card} title="Advice" note="The largest first, from what-if questions" aside=${html`<a href="/advice">${total > 3 ? `All ${total}` : 'Details'}</a>`}>
       <${Loaded} resource=${resource}>
-        ${(/** @type {AdvicePage} */ page) =>
+        ${(/** @type {Api.AdvicePage} */ page) =>
           page.items.length
             ? html`<ul class="list">${page.items.map((advice) => html`<${Item} advice=${advice} />`)}</ul>`
             : html`<${NoAdvice} page=${page} />`}
@@ -20,7 +20,7 @@ export function AdviceCard() {
     <//>`;
 }
 
-/** @param {{advice: Advice}} props */
+/** @param {{advice: Api.Advice}} props */
 const Item = ({ advice }) => html`
   <li class="advice-head">
     <${Emblem} advice=${advice} />
@@ -30,7 +30,7 @@ const Item = ({ advice }) => html`
     </div>
   </li>`;
 
-/** @param {{page: AdvicePage}} props */
+/** @param {{page: Api.AdvicePage}} props */
 export const NoAdvice = ({ page: { examined, remarks } }) =>
   remarks.length
     ? html`<${Empty} icon="advice" title="No advice yet">${remarks.join(' ')}<//>`

@@ -23,10 +23,10 @@ export function AdvicePage() {
   const resource = useResource(withQuery('/advice', query), never);
   return html`
     <${PageHead} title="Advice" lead="What would save the most, and what one lost cluster would take down. Planned by the lead’s own rules." />
-    <${Loaded} resource=${resource}>${(/** @type {AdvicePage} */ page) => html`<${Content} page=${page} />`}<//>`;
+    <${Loaded} resource=${resource}>${(/** @type {Api.AdvicePage} */ page) => html`<${Content} page=${page} />`}<//>`;
 }
 
-/** @param {{page: AdvicePage}} props */
+/** @param {{page: Api.AdvicePage}} props */
 function Content({ page }) {
   const open = useParameter('open');
   if (!page.items.length) return html`<div class="card"><${NoAdvice} page=${page} /></div>`;
@@ -41,7 +41,7 @@ function Content({ page }) {
     <p class="muted small">From ${count(page.examined, 'what-if question')}. The oldest answer was computed <${Age} at=${page.oldest} />.</p>`;
 }
 
-/** @param {{advice: Advice, open: boolean}} props */
+/** @param {{advice: Api.Advice, open: boolean}} props */
 const Entry = ({ advice, open }) => html`
   <li>
     <details open=${open}>
@@ -59,7 +59,7 @@ const Entry = ({ advice, open }) => html`
 
 /**
  * Returns the name and the address of the dialog that makes the change, if the console has one.
- * @param {Advice} advice
+ * @param {Api.Advice} advice
  */
 function dialogOf({ kind, cluster, applications, commands }) {
   if (kind === 'Uncordon' && cluster) return ['Uncordon…', withQuery(clusterPath(cluster), { do: 'uncordon' })];
@@ -68,7 +68,7 @@ function dialogOf({ kind, cluster, applications, commands }) {
   return [name, withQuery(applicationPath(applications[0]), { do: dialog })];
 }
 
-/** @param {{advice: Advice}} props */
+/** @param {{advice: Api.Advice}} props */
 function Steps({ advice }) {
   const { change, commands, question, cluster, applications, examinedAt } = advice;
   const [action, path] = dialogOf(advice);

@@ -6,14 +6,14 @@ import { Icon } from '../parts/icon.js';
 
 /**
  * Returns a name for an address that stays while the amounts of the advice change.
- * @param {Advice} advice
+ * @param {Api.Advice} advice
  */
 export function adviceId({ kind, cluster, applications, question, title }) {
   if (kind === 'IdleWeight') return title;
   return [kind, cluster ?? applications[0], question?.placements?.[0].noConstraint].filter(Boolean).join(':');
 }
 
-/** @param {{advice: Advice}} props */
+/** @param {{advice: Api.Advice}} props */
 export function Emblem({ advice: { kind, saving } }) {
   const [tone, icon] = saving
     ? [saving.tradeOff ? 'neutral' : 'good', 'savings']
@@ -25,7 +25,7 @@ export function Emblem({ advice: { kind, saving } }) {
 
 /**
  * Says what is at stake: the amount per month, or else the sort of the advice.
- * @param {{advice: Advice}} props
+ * @param {{advice: Api.Advice}} props
  */
 export function Stake({ advice: { kind, saving } }) {
   if (saving?.tradeOff) return html`<span class="muted">Trade-off</span>`;

@@ -11,7 +11,7 @@ import { ChoiceFilter, LabelFilter, Labels, NamespaceFilter, PagedTable, TextFil
 const HEALTH = ['Down', 'Degraded', 'Up'];
 const NAMED_CLUSTERS = 3;
 
-/** @param {AppStatus} status */
+/** @param {Api.AppStatus} status */
 function clustersOf(status) {
   const spread = Object.entries(status.spread ?? {});
   const single = Object.entries(status.clusters).filter(([component]) => !spread.some(([name]) => name === component));
@@ -26,7 +26,7 @@ function clustersOf(status) {
     </span>`;
 }
 
-/** @type {import('../parts/table.js').Columns<AppStatus>} */
+/** @type {import('../parts/table.js').Columns<Api.AppStatus>} */
 const COLUMNS = [
   ['Application', ({ application }) => html`<${ApplicationLink} application=${application} />`, '', 'name'],
   ['Health', (status) => html`<${ApplicationState} status=${status} />`, '', 'health'],

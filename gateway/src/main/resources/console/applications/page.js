@@ -29,7 +29,7 @@ export function ApplicationPage({ application, tab = '', component }) {
     `/applications/${application}`,
     (change) => ofApplication(application)(change) || !!change.clusters?.length,
   );
-  /** @type {AppStatus | undefined} */
+  /** @type {Api.AppStatus | undefined} */
   const status = resource.data?.status;
   const tabs = Object.entries(TABS).map(([path, name]) => ({
     name,
@@ -43,7 +43,7 @@ export function ApplicationPage({ application, tab = '', component }) {
       ${status && !status.state.startsWith('Delet') && html`<${Changes} detail=${resource.data} />`}
     <//>
     <${Loaded} resource=${resource}>
-      ${(/** @type {AppDetail} */ detail) => html`
+      ${(/** @type {Api.ApplicationDetail} */ detail) => html`
         <${Summary} detail=${detail} />
         <${Tabs} label="Views of the application" items=${tabs} />
         ${tab === '' && html`<${Places} detail=${detail} />`}
@@ -53,7 +53,7 @@ export function ApplicationPage({ application, tab = '', component }) {
     <//>`;
 }
 
-/** @param {{detail: AppDetail}} props */
+/** @param {{detail: Api.ApplicationDetail}} props */
 const Changes = ({ detail: { status, resumable } }) => html`
   <${DeleteButton} application=${status.application} />
   ${resumable && !hasStopped(status.rollout) && html`<${OrderButton} application=${status.application} name="resume" />`}
@@ -61,7 +61,7 @@ const Changes = ({ detail: { status, resumable } }) => html`
   <${EditButton} status=${status} />
   <${WeightsButton} status=${status} />`;
 
-/** @param {{detail: AppDetail}} props */
+/** @param {{detail: Api.ApplicationDetail}} props */
 const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
   <${Facts} items=${[
     ['Namespace', html`<${NamespaceLink} name=${status.application.split('/')[0]} />`],
@@ -80,7 +80,7 @@ const Summary = ({ detail: { status, author, publishedAt, owner } }) => html`
     ...(status.risks ?? []).map(({ message }) => message),
   ]} />`;
 
-/** @param {{health: Health, troubles: string[]}} props */
+/** @param {{health: Api.Health, troubles: string[]}} props */
 const Harm = ({ health: { status, label, since, reason }, troubles }) =>
   status !== 'Up' &&
   html`
@@ -105,7 +105,7 @@ const Warnings = ({ texts }) =>
 /**
  * Where the components run and ran. Harm comes before the path, which starts with the component that moves most.
  * A component at every site has no path, since it never moves.
- * @param {{detail: AppDetail}} props
+ * @param {{detail: Api.ApplicationDetail}} props
  */
 function Places({ detail }) {
   const { application, health, rollout } = detail.status;

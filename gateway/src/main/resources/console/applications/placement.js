@@ -11,14 +11,14 @@ import { Timeline } from './timeline.js';
 
 /**
  * Returns what is known of the pods of a copy. The last count of a cluster that does not report is left out.
- * @type {(copy: CopyStatus, health: Health) => string}
+ * @type {(copy: Api.CopyStatus, health: Api.Health) => string}
  */
 function podsOf({ state, ready, idle, role }, { cause }) {
   if (role || state === 'Stranded' || cause === 'ClusterSilent' || ready === '-') return '';
   return idle ? ' · idle' : ` · ${ready} pods`;
 }
 
-/** @param {ComponentStatus} status */
+/** @param {Api.ComponentStatus} status */
 function copiesOf(status) {
   const { copies, pending, health, spread } = status;
   const reason = health.status === 'Up' || health.cause === 'DataMoving' ? undefined : health.reason;
@@ -40,7 +40,7 @@ function copiesOf(status) {
     <${DataFacts} status=${status} />`;
 }
 
-/** @type {import('../parts/table.js').Columns<ComponentStatus>} */
+/** @type {import('../parts/table.js').Columns<Api.ComponentStatus>} */
 const COMPONENTS = [
   [
     'Component',
@@ -57,7 +57,7 @@ const COMPONENTS = [
   ],
 ];
 
-/** @type {import('../parts/table.js').Columns<Call>} */
+/** @type {import('../parts/table.js').Columns<Api.ComponentCall>} */
 const CALLS = [
   ['Call', ({ from, to }) => html`<${Route} from=${from} to=${to} />`, 'wide'],
   ['State', ({ state }) => html`<${Status} state=${state} />`],
@@ -72,7 +72,7 @@ const CALLS = [
   ['Way', ({ detail }) => (detail ? html`<span class="muted">${detail}</span>` : NONE), 'wide'],
 ];
 
-/** @param {{detail: AppDetail}} props */
+/** @param {{detail: Api.ApplicationDetail}} props */
 export const Placement = ({ detail: { status, components, calls, timeline } }) => html`
   ${(timeline.length > 0 || !status.spread) && html`<${Timeline} lanes=${timeline} />`}
   <${Card} title="Components" aside=${html`<a href=${withQuery('/', { application: status.application })}>Show on the map</a>`}>

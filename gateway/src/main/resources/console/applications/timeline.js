@@ -40,7 +40,7 @@ function labelsOf(scale) {
 /**
  * One lane for each component or numbered slot, with a bar for each stay in a cluster. Bars overlap while both copies exist.
  * The bar of a lost cluster ends when the cluster fell silent, and an outage follows until the component serves again.
- * @param {{lanes: Lane[]}} props
+ * @param {{lanes: Api.Lane[]}} props
  */
 export function Timeline(props) {
   const lanes = props.lanes
@@ -112,7 +112,7 @@ export function Timeline(props) {
     <//>`;
 }
 
-/** @param {{stay: Stay & {component: string}, now: number}} props */
+/** @param {{stay: Api.Stay & {component: string}, now: number}} props */
 const Reason = ({ stay: { component, cluster, from, until, cause, why, lost }, now }) => html`
   <footer role="status">
     <p>

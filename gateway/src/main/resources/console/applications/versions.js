@@ -9,12 +9,12 @@ import { Time } from '../parts/links.js';
 
 /**
  * The kept versions of an application, and what the selected one changed.
- * @param {{status: AppStatus}} props
+ * @param {{status: Api.AppStatus}} props
  */
 export function Versions({ status }) {
   const { application } = status;
   const asked = useParameter('version');
-  /** @param {{items: Version[]}} page */
+  /** @param {{items: Api.Version[]}} page */
   const show = ({ items }) => {
     if (!items.length) return html`<div class="card"><${Empty} icon="events" title="No version is kept" /></div>`;
     const selected = items.find(({ generation }) => String(generation) === asked) ?? items[0];
@@ -43,7 +43,7 @@ export function Versions({ status }) {
   return html`<${Loaded} resource=${useResource(`/applications/${application}/versions`, ofApplication(application))}>${show}<//>`;
 }
 
-/** @param {{status: AppStatus, version: Version, earlier?: Version}} props */
+/** @param {{status: Api.AppStatus, version: Api.Version, earlier?: Api.Version}} props */
 function Content({ status: { application, generation: inForce }, version, earlier }) {
   const { generation, deleted } = version;
   const whole = useParameter('view') === 'whole' || !earlier;

@@ -12,7 +12,7 @@ const SHOWN = 8;
 /** How many clusters of one reason are shown with a sentence of their own. */
 const DETAILED = 3;
 
-/** @param {{detail: AppDetail, component?: string}} props */
+/** @param {{detail: Api.ApplicationDetail, component?: string}} props */
 export function Why({ detail: { status, components }, component = components[0]?.component }) {
   if (!component)
     return html`<div class="card"><${Empty} icon="component" title="The application has no components" /></div>`;
@@ -28,13 +28,13 @@ export function Why({ detail: { status, components }, component = components[0]?
 
 /** @param {{application: string, component: string}} props */
 function Reasons({ application, component }) {
-  /** @type {Explanation | undefined} */
+  /** @type {Api.AppExplanation | undefined} */
   const explanation = useResource(`/applications/${application}/explanation`, ofApplication(application)).data;
   const explained = explanation?.components.find((one) => one.component === component);
   return html`
     <${Ignored} sentences=${explanation?.ignored} />
     <${Loaded} resource=${useResource(`/applications/${application}/components/${component}/ranking`)}>
-      ${(/** @type {Ranking} */ ranking) => html`
+      ${(/** @type {Api.Ranking} */ ranking) => html`
         <section class="card verdict stack tight">
           <${ranking.sites != null || explained?.slots?.length ? SpreadVerdict : Verdict} component=${component} ranking=${ranking} explained=${explained} />
           <${WhyNot} ranking=${ranking} />
@@ -44,7 +44,7 @@ function Reasons({ application, component }) {
     <//>`;
 }
 
-/** @typedef {{component: string, ranking: Ranking, explained?: ComponentExplanation}} Explained */
+/** @typedef {{component: string, ranking: Api.Ranking, explained?: Api.ComponentExplanation}} Explained */
 
 /** @param {Explained} props */
 function Verdict({ component, ranking: { cluster }, explained }) {
@@ -80,10 +80,10 @@ const Further = ({ sentences, open }) =>
       ${sentences.map((text) => html`<p class="muted"><${Sentence} text=${text} /></p>`)}
     </details>`;
 
-/** @type {(ranking: Ranking, name: string) => boolean} */
+/** @type {(ranking: Api.Ranking, name: string) => boolean} */
 const runsIn = ({ cluster, clusters = [] }, name) => name === cluster || clusters.includes(name);
 
-/** @param {{ranking: Ranking}} props */
+/** @param {{ranking: Api.Ranking}} props */
 function WhyNot({ ranking }) {
   const asked = useParameter('not');
   const others = [...ranking.candidates, ...ranking.rejected].filter(({ cluster }) => !runsIn(ranking, cluster));
@@ -102,7 +102,7 @@ function WhyNot({ ranking }) {
     <div role="status">${answer && html`<${Notice}><${Sentence} text=${answer.why} /><//>`}</div>`;
 }
 
-/** @param {{ranking: Ranking}} props */
+/** @param {{ranking: Api.Ranking}} props */
 function Scores({ ranking }) {
   const { candidates, algorithm, gainNeeded } = ranking;
   const asked = useParameter('not');
@@ -111,7 +111,7 @@ function Scores({ ranking }) {
     (one, index) => index < SHOWN || runsIn(ranking, one.cluster) || one.cluster === asked,
   );
   const best = Math.max(...candidates.map(({ total }) => total)) || 1;
-  const weighted = (/** @type {Candidate} */ { terms }) => terms.filter(({ weight }) => weight > 0);
+  const weighted = (/** @type {Api.RankedCluster} */ { terms }) => terms.filter(({ weight }) => weight > 0);
   const legend = weighted(candidates[0]).map(
     ({ objective, weight }, index) =>
       html`<span class="swatch series-${index % 6}">${objective} ${percent(weight)}</span>`,
@@ -141,7 +141,7 @@ function Scores({ ranking }) {
     <//>`;
 }
 
-/** @param {{ranking: Ranking}} props */
+/** @param {{ranking: Api.Ranking}} props */
 function RuledOut({ ranking: { ruledOut, rejected } }) {
   if (!ruledOut.length) return null;
   const sentences = new Map(rejected.map(({ cluster, why }) => [cluster, why]));
@@ -153,7 +153,7 @@ function RuledOut({ ranking: { ruledOut, rejected } }) {
 
 /**
  * The clusters that are ruled out for one reason. The first few are shown, and the others fold.
- * @param {{group: Ranking['ruledOut'][number], sentences: Map<string, string>}} props
+ * @param {{group: Api.Ranking['ruledOut'][number], sentences: Map<string, string>}} props
  */
 function Reason({ group: { text, clusters, detailed }, sentences }) {
   const link = (/** @type {string} */ cluster) => html`<${ClusterLink} name=${cluster} />`;

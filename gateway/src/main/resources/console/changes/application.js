@@ -6,11 +6,11 @@ import { html } from '../lib/html.js';
 import { ChangeButton, ChangeDialog, needFor } from './change.js';
 import { positive, readWeights, WeightSliders } from './weights.js';
 
-/** @param {{status: AppStatus}} props */
+/** @param {{status: Api.AppStatus}} props */
 export const WeightsButton = ({ status }) =>
   html`<${ChangeButton} name="weights" label="Change weights" icon="weights" primary><${WeightsDialog} status=${status} /><//>`;
 
-/** @param {{status: AppStatus}} props */
+/** @param {{status: Api.AppStatus}} props */
 function WeightsDialog({ status: { application, weights: present } }) {
   const proposed = useParameter('weights');
   const [weights, setWeights] = useState(proposed ? readWeights(proposed) : present);
@@ -25,7 +25,7 @@ function WeightsDialog({ status: { application, weights: present } }) {
     <//>`;
 }
 
-/** @param {{application: string, version: Version}} props */
+/** @param {{application: string, version: Api.Version}} props */
 export const RollbackButton = ({ application, version }) => html`
   <${ChangeButton} name="rollback" label="Roll back to this">
     <${ChangeDialog} title="Roll ${applicationName(application)} back to the ${versionName(version)}" verb="Roll back" need=${needFor(application)}

@@ -50,7 +50,7 @@ const close = () => setParameters({ do: null, weights: null });
  * @param {boolean} [props.danger]
  * @param {boolean} [props.order] the request is an order to the lead, which has no preview
  * @param {number} [props.basedOn] the generation that the form was filled from, if not the one that the preview saw
- * @param {(receipt: Receipt) => void} [props.onDone]
+ * @param {(receipt: Api.Receipt) => void} [props.onDone]
  * @param {Children} [props.children] the form
  */
 export function ChangeDialog({ title, verb, need, request, danger, order, basedOn, onDone, children }) {
@@ -104,7 +104,7 @@ export function ChangeDialog({ title, verb, need, request, danger, order, basedO
           dryRun &&
           html`<section class="preview stack ${preview.current ? '' : 'outdated'}" aria-label="Preview" aria-busy=${!preview.current}>
           <${Loaded} resource=${preview}>
-            ${(/** @type {Answer | Preview} */ data) => (need === 'operate' ? html`<${WhatIfAnswer} answer=${data} />` : html`<${ApplicationPreview} preview=${data} />`)}
+            ${(/** @type {Api.WhatIfAnswer | Api.Preview} */ data) => (need === 'operate' ? html`<${WhatIfAnswer} answer=${data} />` : html`<${ApplicationPreview} preview=${data} />`)}
           <//>
         </section>`
         }
@@ -118,12 +118,12 @@ export function ChangeDialog({ title, verb, need, request, danger, order, basedO
     <//>`;
 }
 
-/** @param {Preview} preview */
+/** @param {Api.Preview} preview */
 const nameOf = ({ application }) => application.split('/')[1];
 
 /**
  * Asks for the application's name before a change that deletes data.
- * @param {{preview: Preview, value: string, onInput: (text: string) => void}} props
+ * @param {{preview: Api.Preview, value: string, onInput: (text: string) => void}} props
  */
 const NameConfirmation = ({ preview, value, onInput }) => html`
   <label class="field confirmation">
@@ -132,7 +132,7 @@ const NameConfirmation = ({ preview, value, onInput }) => html`
       onInput=${(/** @type {InputOf} */ event) => onInput(event.currentTarget.value)} />
   </label>`;
 
-/** @param {{user: Session}} props */
+/** @param {{user: Api.Session}} props */
 function NotAllowed({ user }) {
   if (canSignIn(user)) {
     return html`<${Notice}><p class="row">This change needs a login. <button type="button" onClick=${askToSignIn}>Sign in</button></p><//>`;

@@ -25,7 +25,7 @@ const NEEDLESS = {
   Revoked: ['uncordon', 'cordon', 'drain', 'revoke'],
 };
 
-/** @param {{card: ClusterCard}} props */
+/** @param {{card: Api.ClusterCard}} props */
 export const ClusterButtons = ({ card: { cluster, state } }) =>
   CHANGES.filter(({ name }) => !NEEDLESS[state]?.includes(name)).map(
     ({ name, verb, effect }) => html`

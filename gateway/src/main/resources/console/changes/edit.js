@@ -5,14 +5,14 @@ import { useAnswer } from '../lib/resource.js';
 import { Loaded } from '../parts/layout.js';
 import { ChangeButton, ChangeDialog, needFor } from './change.js';
 
-/** @param {{status: AppStatus}} props */
+/** @param {{status: Api.AppStatus}} props */
 export const EditButton = ({ status }) =>
   html`<${ChangeButton} name="edit" label="Edit"><${EditDialog} status=${status} /><//>`;
 
 /**
  * Edits the version that was in force when the dialog opened. If another version arrives meanwhile, the gateway
  * refuses the change, so that the editor does not undo that version.
- * @param {{status: AppStatus}} props
+ * @param {{status: Api.AppStatus}} props
  */
 function EditDialog({ status: { application, generation } }) {
   const [basedOn] = useState(generation);

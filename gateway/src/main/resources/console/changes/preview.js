@@ -6,7 +6,7 @@ import { Notice } from '../parts/layout.js';
 import { Route } from '../parts/links.js';
 import { SiteChangeItem } from '../spread/site-changes.js';
 
-/** @param {Preview['places']} places */
+/** @param {Api.Preview['places']} places */
 function summaryOf(places) {
   const single = places.filter(({ sites }) => !sites);
   const groups = {
@@ -24,7 +24,7 @@ function summaryOf(places) {
 
 /**
  * What a new version of an application would do. What it would destroy comes first.
- * @param {{preview: Preview}} props
+ * @param {{preview: Api.Preview}} props
  */
 export function ApplicationPreview({ preview }) {
   const { places, explanation, diff, perHour, deletions = [], waves = [] } = preview;

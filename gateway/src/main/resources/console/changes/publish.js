@@ -12,9 +12,9 @@ export const PublishButton = ({ primary }) =>
 
 /**
  * Opens the application, unless it is not accepted yet and so may have no page.
- * @param {Receipt} receipt
+ * @param {Api.Receipt} receipt
  */
-const show = ({ application, generation }) => generation != null && go(applicationPath(application));
+const show = ({ application, generation }) => application && generation != null && go(applicationPath(application));
 
 function PublishDialog() {
   const [text, setText] = useState('');

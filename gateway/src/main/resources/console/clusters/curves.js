@@ -11,10 +11,11 @@ const ORDER = ['carbon.intensity', 'energy.price', 'cost.node', 'power.node'];
 
 /**
  * Returns the curves that are worth a chart, carbon and prices first. A constant value is only in the table of values.
- * @param {Curve[]} curves
+ * @param {Api.MetricCurve[]} curves
  */
 export function changingCurves(curves) {
-  const rank = (/** @type {Curve} */ { metric }) => (ORDER.includes(metric) ? ORDER.indexOf(metric) : ORDER.length);
+  const rank = (/** @type {Api.MetricCurve} */ { metric }) =>
+    ORDER.includes(metric) ? ORDER.indexOf(metric) : ORDER.length;
   return curves
     .filter(({ past, forecast }) => new Set([...past, ...forecast].map(([, value]) => value)).size > 1)
     .sort((a, b) => rank(a) - rank(b));
@@ -22,10 +23,10 @@ export function changingCurves(curves) {
 
 /**
  * The past and the forecast of every metric that has changed or will change.
- * @param {{cluster: string, facts: Record<string, Fact>}} props
+ * @param {{cluster: string, facts: Record<string, Api.Fact>}} props
  */
 export function Curves({ cluster, facts }) {
-  /** @param {{curves: Curve[]}} reply */
+  /** @param {{curves: Api.MetricCurve[]}} reply */
   const show = ({ curves }) => {
     const shown = changingCurves(curves);
     return (
@@ -36,7 +37,7 @@ export function Curves({ cluster, facts }) {
   return html`<${Loaded} resource=${useResource(`/clusters/${cluster}/curves`, ofCluster(cluster))}>${show}<//>`;
 }
 
-/** @param {Curve & {fact?: Fact}} props */
+/** @param {Api.MetricCurve & {fact?: Api.Fact}} props */
 function CurveCard({ metric, unit, past, forecast, outlook, fact }) {
   const series = [
     { name: 'Past', points: past },

@@ -20,7 +20,7 @@ const valueColumn = (metric) => [
   metric,
 ];
 
-/** @type {import('../parts/table.js').Columns<ClusterCard>} */
+/** @type {import('../parts/table.js').Columns<Api.ClusterCard>} */
 const COLUMNS = [
   ['Cluster', ({ cluster }) => html`<strong><${ClusterLink} name=${cluster} /></strong>`, '', 'name'],
   ['State', ({ label }) => html`<${Status} state=${label} />`, '', 'state'],

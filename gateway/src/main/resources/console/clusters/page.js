@@ -14,7 +14,7 @@ import { Curves } from './curves.js';
 import { NodePools } from './pools.js';
 import { SentSecrets } from './sent-secrets.js';
 
-/** @type {import('../parts/table.js').Columns<[string, Fact]>} */
+/** @type {import('../parts/table.js').Columns<[string, Api.Fact]>} */
 const VALUES = [
   ['Metric', ([metric]) => metricName(metric)],
   [
@@ -32,7 +32,7 @@ const VALUES = [
 
 /**
  * Shows the state of a component in one cluster. That of a spread component's other copies would mislead here.
- * @type {(status: ComponentStatus, cluster: string) => Children}
+ * @type {(status: Api.ComponentStatus, cluster: string) => Children}
  */
 function stateIn(status, cluster) {
   const { spread, slots = [] } = status;
@@ -42,7 +42,7 @@ function stateIn(status, cluster) {
     ${spread && html`<p class="muted small">Serves in <${SpreadCount} spread=${spread} /></p>`}`;
 }
 
-/** @type {(cluster: string) => import('../parts/table.js').Columns<ComponentStatus>} */
+/** @type {(cluster: string) => import('../parts/table.js').Columns<Api.ComponentStatus>} */
 const componentsIn = (cluster) => [
   ['Component', (status) => html`<${ComponentLink} ...${status} site=${status.spread?.sites ? cluster : null} />`],
   ['State', (status) => stateIn(status, cluster)],
@@ -51,19 +51,19 @@ const componentsIn = (cluster) => [
 /** @param {{name: string}} props */
 export function ClusterPage({ name }) {
   const resource = useResource(`/clusters/${name}`);
-  /** @type {ClusterCard | undefined} */
+  /** @type {Api.ClusterCard | undefined} */
   const card = resource.data?.card;
   return html`
     <${PageHead} title=${name} parent=${['Clusters', '/clusters']} badge=${card && html`<${Status} state=${card.label} />`}>
       ${card && html`<${ClusterButtons} card=${card} />`}
     <//>
-    <${Loaded} resource=${resource}>${(/** @type {ClusterDetail} */ detail) => html`<${Content} ...${detail} />`}<//>`;
+    <${Loaded} resource=${resource}>${(/** @type {Api.ClusterDetail} */ detail) => html`<${Content} ...${detail} />`}<//>`;
 }
 
 /** @param {string} metric */
 const rank = (metric) => (MAIN_METRICS.includes(metric) ? MAIN_METRICS.indexOf(metric) : MAIN_METRICS.length);
 
-/** @param {ClusterDetail} props */
+/** @param {Api.ClusterDetail} props */
 function Content({ card: { cluster, tier, region, state, reason, reserved, silentSince }, status }) {
   const labels = Object.entries(status.labels).map(([key, value]) => html`<span class="chip">${key}=${value}</span>`);
   const known = Object.entries(status.facts)

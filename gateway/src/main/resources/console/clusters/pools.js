@@ -5,12 +5,12 @@ import { NONE } from '../parts/links.js';
 import { Status } from '../parts/status.js';
 import { Table } from '../parts/table.js';
 
-/** @param {Fact | undefined} fact */
+/** @param {Api.Fact | undefined} fact */
 const shown = (fact) => html`
   ${fact?.value == null ? NONE : quantity(fact.value, fact.unit)} ${fact?.state === 'Stale' && html`<${Status} state="Stale" />`}
   ${fact?.basis && html`<span class="muted small">estimate</span>`}`;
 
-/** @type {import('../parts/table.js').Columns<NodePool>} */
+/** @type {import('../parts/table.js').Columns<Api.NodePool>} */
 const SIZES = [
   [
     'Pool',
@@ -26,11 +26,11 @@ const SIZES = [
 
 /**
  * The kinds of nodes of a cluster, with a column for each price and power that a pool has.
- * @param {{pools: NodePool[]}} props
+ * @param {{pools: Api.NodePool[]}} props
  */
 export function NodePools({ pools }) {
   const metrics = [...new Set(pools.flatMap(({ facts }) => Object.keys(facts)))].sort();
-  /** @type {import('../parts/table.js').Columns<NodePool>} */
+  /** @type {import('../parts/table.js').Columns<Api.NodePool>} */
   const values = metrics.map((metric) => [metricName(metric), ({ facts }) => shown(facts[metric])]);
   return html`<${Card} title="Node pools"><${Table} columns=${[...SIZES, ...values]} rows=${pools} /><//>`;
 }

@@ -3,14 +3,14 @@ import { useResource } from '../lib/resource.js';
 import { Card, Empty, Loaded } from '../parts/layout.js';
 import { Table } from '../parts/table.js';
 
-/** @type {import('../parts/table.js').Columns<SentSecret>} */
+/** @type {import('../parts/table.js').Columns<Api.SentSecret>} */
 const COLUMNS = [
   ['Application', ({ application }) => application],
   ['Object', ({ object }) => object],
   ['In the newest version', ({ current }) => (current ? 'yes' : 'no')],
 ];
 
-/** @param {SentSecretList} list */
+/** @param {Api.SentSecretList} list */
 const content = ({ secrets, completeness }) => html`
   ${secrets.length > 0 ? html`<${Table} columns=${COLUMNS} rows=${secrets} />` : html`<${Empty} icon="component" title="No Secret is on record" />`}
   <p class="body muted small">${completeness} It shows only the namespaces that you may view.</p>`;

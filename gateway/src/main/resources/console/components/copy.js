@@ -22,7 +22,7 @@ const TONES = {
   Failed: 'bad',
 };
 
-/** @param {{copy: CopyContents, role?: string}} props */
+/** @param {{copy: Api.CopyContents, role?: string}} props */
 export function Copy({ copy: { cluster, state, knowledge, lastHeard, addresses, objects, pods, notes }, role }) {
   const outdated = knowledge === 'Outdated';
   const sentences = notes.map((note) => html`<p><${Sentence} text=${note} /></p>`);
@@ -68,7 +68,7 @@ export function Copy({ copy: { cluster, state, knowledge, lastHeard, addresses, 
     </section>`;
 }
 
-/** @param {{pod: PodStatus}} props */
+/** @param {{pod: Api.PodStatus}} props */
 function Pod({ pod: { name, state, condition, ready, restarts, node, created, message, exit, logs } }) {
   const tone = TONES[condition] ?? 'neutral';
   return html`
@@ -88,7 +88,7 @@ function Pod({ pod: { name, state, condition, ready, restarts, node, created, me
     </li>`;
 }
 
-/** @param {PublicAddress} address */
+/** @param {Api.PublicAddress} address */
 const Address = ({ object, hosts }) => html`
   <li>
     ${hosts.map((host) => html`<p class="strong">${host}</p>`)}
@@ -96,7 +96,7 @@ const Address = ({ object, hosts }) => html`
     <p class="muted small">${object}</p>
   </li>`;
 
-/** @param {{object: ObjectReport, outdated: boolean}} props */
+/** @param {{object: Api.ObjectReport, outdated: boolean}} props */
 const KubernetesObject = ({ object: { kind, name, state, message }, outdated }) => html`
   <li>
     <p class="row spread">

@@ -19,7 +19,7 @@ export function ComponentPage({ application, component }) {
     `/applications/${application}/components/${component}`,
     (change) => ofApplication(application)(change) || !!change.clusters?.length,
   );
-  /** @type {ComponentStatus | undefined} */
+  /** @type {Api.ComponentStatus | undefined} */
   const status = resource.data?.status;
   return html`
     <${PageHead} title=${component} parent=${[applicationName(application), applicationPath(application)]}
@@ -27,21 +27,21 @@ export function ComponentPage({ application, component }) {
       ${status && html`<a class="button" href=${whyPath(application, component)}>Why there?</a>`}
     <//>
     <${Loaded} resource=${resource}>
-      ${(/** @type {ComponentDetail} */ { status, copies }) => html`
+      ${(/** @type {Api.ComponentDetail} */ { status, copies }) => html`
         <${HealthReason} health=${status.health} />
         ${status.data && html`<${Notice} tone=${status.data.failure || status.data.obstacle ? 'warning' : 'info'}><${DataFacts} status=${status} /><//>`}
         ${runsAtSites(status) ? html`<${Sites} components=${[status]} />` : html`<${Copies} status=${status} copies=${copies} />`}`}
     <//>`;
 }
 
-/** @param {ComponentDetail} props */
+/** @param {Api.ComponentDetail} props */
 const Copies = ({ status, copies }) => html`
   <${Slots} status=${status} />
   ${copies.map((copy) => html`<${Copy} key=${copy.cluster} copy=${copy} role=${status.copies.find(({ cluster }) => cluster === copy.cluster)?.role} />`)}
   ${!copies.length && html`<div class="card"><${Empty} icon="component" title="In no cluster">It has no objects and no pods.<//></div>`}
   <${PathChart} application=${status.application} component=${status.component} />`;
 
-/** @param {{health: Health}} props */
+/** @param {{health: Api.Health}} props */
 const HealthReason = ({ health: { label, since, reason } }) =>
   reason && ['warning', 'bad'].includes(toneOf(label))
     ? html`

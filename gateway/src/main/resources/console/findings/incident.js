@@ -13,7 +13,7 @@ const COUNTED_AT_A_GLANCE = 6;
 
 /**
  * A card for each finding that has an impact. None is ever folded.
- * @param {{groups: FindingGroup[]}} props
+ * @param {{groups: Api.FindingGroup[]}} props
  */
 export function Incidents({ groups }) {
   const findings = groups.flatMap((group) => group.findings);
@@ -25,7 +25,7 @@ export function Incidents({ groups }) {
     </section>`;
 }
 
-/** @param {{finding: Finding, impact: Impact}} props */
+/** @param {{finding: Api.DoctorFinding, impact: Api.FindingImpact}} props */
 function Incident({ finding, impact }) {
   const { harm, since, action, detail, subjects = [] } = finding;
   const clusters = subjects.filter(({ kind }) => kind === 'cluster');
@@ -68,7 +68,7 @@ const Victims = ({ why, victims }) => html`
     </div>
   </div>`;
 
-/** @param {Impact} props */
+/** @param {Api.FindingImpact} props */
 const Recovered = ({ recovered, longestWaitSeconds }) =>
   recovered > 0 &&
   html`

@@ -7,7 +7,7 @@ import { Detail, HarmBadge, Remedies, Subjects } from './parts.js';
 
 /**
  * The findings that have no card of their own, one row for each cause.
- * @param {{title: string, groups: FindingGroup[], open?: boolean, aside?: Children}} props
+ * @param {{title: string, groups: Api.FindingGroup[], open?: boolean, aside?: Children}} props
  */
 export function FindingList({ title, groups, open, aside }) {
   const rows = groups.filter(({ findings }) => !findings[0].impact);
@@ -20,7 +20,7 @@ export function FindingList({ title, groups, open, aside }) {
     <//>`;
 }
 
-/** @param {FindingGroup & {open?: boolean}} props */
+/** @param {Api.FindingGroup & {open?: boolean}} props */
 function Group({ harm, level, findings: [first, ...others], count, open }) {
   const unlisted = count - 1 - others.length;
   return html`
@@ -46,7 +46,7 @@ function Group({ harm, level, findings: [first, ...others], count, open }) {
     </li>`;
 }
 
-/** @param {{finding: Finding, known?: string}} props `known` is an action that the row has said already */
+/** @param {{finding: Api.DoctorFinding, known?: string}} props `known` is an action that the row has said already */
 function Help({ finding, known }) {
   const { action, since, subjects, detail } = finding;
   return html`

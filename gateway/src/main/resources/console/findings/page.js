@@ -9,7 +9,7 @@ export const FindingsPage = () => html`
     <a class="button" href="/runbook">Runbook</a>
   <//>
   <${Loaded} resource=${useResource('/findings')}>
-    ${(/** @type {Page<FindingGroup>} */ { items }) => html`
+    ${(/** @type {Page<Api.FindingGroup>} */ { items }) => html`
       <${Incidents} groups=${items} />
       <${FindingList} title="Needs you" groups=${items.filter(({ harm }) => harm !== 'operator')} open />
       <${FindingList} title="For the operator" groups=${items.filter(({ harm }) => harm === 'operator')} open />

@@ -12,14 +12,14 @@ export const HARMS = {
   operator: { name: 'Note', tone: 'neutral' },
 };
 
-/** @param {{harm: Harm, level?: string}} props */
+/** @param {{harm: Api.Harm, level?: string}} props */
 export function HarmBadge({ harm, level }) {
   const { name, tone } =
     harm === 'operator' && level === 'problem' ? { name: 'Problem', tone: 'warning' } : HARMS[harm];
   return html`<span class="status pill ${tone}"><${Icon} name=${tone === 'neutral' ? 'info' : tone} />${name}</span>`;
 }
 
-/** @param {{finding: Finding, primary?: boolean}} props */
+/** @param {{finding: Api.DoctorFinding, primary?: boolean}} props */
 export const Remedies = ({ finding: { remedies = [], runbook }, primary }) => html`
   <div class="row remedies">
     ${remedies
@@ -31,7 +31,7 @@ export const Remedies = ({ finding: { remedies = [], runbook }, primary }) => ht
     ${runbook && html`<a class="runbook-link" href=${runbookPath(runbook)}>Runbook</a>`}
   </div>`;
 
-/** @param {{subjects?: Subject[]}} props */
+/** @param {{subjects?: Api.FindingSubject[]}} props */
 export const Subjects = ({ subjects = [] }) =>
   subjects.map(
     (subject) => html`

@@ -5,7 +5,7 @@ import { runbookPath } from './targets.js';
 
 /**
  * Says that the last change of an application was refused, and why.
- * @param {{status: AppStatus}} props
+ * @param {{status: Api.AppStatus}} props
  */
 export const RefusedNotice = ({ status: { refused } }) =>
   refused &&

@@ -2,14 +2,14 @@
 import { applicationPath, clusterPath, componentPath, whyPath } from '../lib/address.js';
 import { applicationName } from '../lib/format.js';
 
-/** @param {Subject} subject */
+/** @param {Api.FindingSubject} subject */
 export function subjectPath({ kind, name, application: key = '' }) {
   if (kind === 'cluster') return clusterPath(name);
   if (kind === 'source' || kind === 'tenant') return `/${kind}s`;
   return kind === 'component' ? componentPath(key, name) : applicationPath(key);
 }
 
-/** @param {Subject} subject */
+/** @param {Api.FindingSubject} subject */
 export const subjectName = ({ kind, name, application: key = '' }) =>
   kind === 'component' ? `${applicationName(key)} / ${name}` : name;
 
@@ -18,7 +18,7 @@ export const runbookPath = (entry) => `/runbook/${encodeURIComponent(entry)}`;
 
 /**
  * Returns the label and the address of a remedy's button. An address with `do` opens a dialog with a preview.
- * @param {Remedy} remedy
+ * @param {Api.FindingRemedy} remedy
  * @returns {{label: string, href: string} | null} null for a remedy of a newer gateway
  */
 export function remedyLink({ kind, subject }) {

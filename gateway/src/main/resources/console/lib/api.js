@@ -17,7 +17,7 @@ export class RequestError extends Error {
   /**
    * @param {number} status
    * @param {string} message
-   * @param {ProblemFinding[]} findings
+   * @param {Api.InputFinding[]} findings
    */
   constructor(status, message, findings = []) {
     super(message);

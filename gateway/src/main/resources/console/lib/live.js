@@ -16,7 +16,7 @@ const RENEW_MILLIS = 250;
 
 export const connection = new Store(/** @type {Connection} */ ({ state: 'connecting', currentAt: null }));
 
-export const changes = new Store(/** @type {Change} */ ({ all: true }));
+export const changes = new Store(/** @type {Partial<Api.Change>} */ ({ all: true }));
 
 /** @type {EventSource | null} */
 let stream = null;

@@ -13,10 +13,10 @@ const REFRESH_MILLIS = 15_000;
 const PAUSE_MILLIS = 200;
 const TYPING_MILLIS = 250;
 
-/** @type {(key: string) => (change: Change) => boolean} */
+/** @type {(key: string) => (change: Partial<Api.Change>) => boolean} */
 export const ofApplication = (key) => (change) => !!change.applications?.includes(key);
 
-/** @type {(name: string) => (change: Change) => boolean} */
+/** @type {(name: string) => (change: Partial<Api.Change>) => boolean} */
 export const ofCluster = (name) => (change) => !!change.clusters?.includes(name);
 
 export const never = () => false;
@@ -25,7 +25,7 @@ export const never = () => false;
  * Fetches a path, and again after each change that concerns it. One request is under way at a time. The last data
  * stays while the gateway is away, and goes when the gateway refuses the request.
  * @param {string | null} path null = nothing is needed
- * @param {(change: Change) => boolean} concerns must depend on the path alone
+ * @param {(change: Partial<Api.Change>) => boolean} concerns must depend on the path alone
  * @returns {Resource<any>}
  */
 export function useResource(path, concerns = () => true) {

@@ -4,7 +4,7 @@ import { Store } from './store.js';
 
 const RETRY_MILLIS = 3000;
 
-export const session = new Store(/** @type {Session | null} */ (null));
+export const session = new Store(/** @type {Api.Session | null} */ (null));
 
 export const sessionError = new Store(/** @type {RequestError | null} */ (null));
 
@@ -48,14 +48,14 @@ export async function startSession() {
   await loadSession();
 }
 
-/** @param {Session | null} of */
+/** @param {Api.Session | null} of */
 export const mustSignIn = (of) => !!of && !of.user && (of.login === 'oidc' || of.login === 'kubernetes');
 
-/** @param {Session} of */
+/** @param {Api.Session} of */
 export const canSignIn = (of) => mustSignIn(of) || (of.login === 'token' && !of.rights.operate);
 
 /**
- * @param {Session} of
+ * @param {Api.Session} of
  * @param {Need} need
  */
 export function may({ rights }, need) {

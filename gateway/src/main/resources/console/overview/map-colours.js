@@ -23,7 +23,7 @@ export function useColouring(clusters) {
   const [sliding, setSliding] = useState(false);
   const [time, setTime] = useState(/** @type {number | null} */ (null));
   const fetched = useResource(sliding && metric ? withQuery('/curves', { measure: metric }) : null, never).data;
-  /** @type {ComparedCurves | undefined} */
+  /** @type {Api.ComparedCurves | undefined} */
   const curves = fetched?.metric === metric ? fetched : undefined;
   const index = curves ? curves.times.filter((one) => one <= (time ?? curves.now)).length - 1 : 0;
   const colouring = metric ? (curves ? atTime(curves, Math.max(0, index)) : atPresent(clusters, metric)) : undefined;
@@ -58,7 +58,7 @@ function atPresent(clusters, metric) {
 
 /**
  * Returns the colouring at one of the times. The scale spans all times, so that colours can be compared while sliding.
- * @type {(curves: ComparedCurves, index: number) => Colouring}
+ * @type {(curves: Api.ComparedCurves, index: number) => Colouring}
  */
 export function atTime({ metric, unit, clusters }, index) {
   const values = new Map();
@@ -77,7 +77,7 @@ export function atTime({ metric, unit, clusters }, index) {
 const Scale = ({ ends: [low, high], unit }) =>
   html`<span class="scale muted">${number(low)}<i role="img" aria-label="to" />${quantity(high, unit)}</span>`;
 
-/** @param {{curves: ComparedCurves, index: number, setTime: (time: number | null) => void}} props */
+/** @param {{curves: Api.ComparedCurves, index: number, setTime: (time: number | null) => void}} props */
 function Slider({ curves: { times, now }, index, setTime }) {
   const time = times[Math.max(0, index)];
   const text = time === now ? 'Now' : `${time > now ? 'Expected at' : 'At'} ${minute(time * 1000)}`;

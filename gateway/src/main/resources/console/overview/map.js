@@ -27,7 +27,7 @@ export function ClusterMap({ overview }) {
   const applications = list.data?.items ?? clusters.flatMap(({ guests }) => guests);
   const keys = [...new Set([...applications.map(({ application }) => application), chosen].filter(Boolean))].sort();
   const selected = chosen || (overview.applications === 1 ? (keys[0] ?? '') : '');
-  /** @type {AppDetail | undefined} */
+  /** @type {Api.ApplicationDetail | undefined} */
   const detail = useResource(
     /^[\w-]+\/[\w-]+$/.test(selected) ? `/applications/${selected}` : null,
     ofApplication(selected),
@@ -76,7 +76,7 @@ export function ClusterMap({ overview }) {
     <//>`;
 }
 
-/** @type {(overview: Overview, answer?: Answer | null, detail?: AppDetail) => import('./arrows.js').Arrow[]} */
+/** @type {(overview: Overview, answer?: Api.WhatIfAnswer | null, detail?: Api.ApplicationDetail) => import('./arrows.js').Arrow[]} */
 function arrowsOf({ moving }, answer, detail) {
   if (answer) return answer.moves.map(({ from, to }) => ({ kind: 'supposed', from, to }));
   // During a move, the calls of old and new copies would hide the move.
@@ -93,10 +93,10 @@ function arrowsOf({ moving }, answer, detail) {
 
 /**
  * Returns what one application has in each cluster, with all components named.
- * @param {AppDetail} detail
+ * @param {Api.ApplicationDetail} detail
  */
 function guestsOf({ components }) {
-  /** @type {Map<string, Guest>} */
+  /** @type {Map<string, Api.Guest>} */
   const guests = new Map();
   for (const { application, component, copies } of components) {
     for (const { cluster } of copies.filter(({ state }) => state !== 'Retired')) {

@@ -60,7 +60,7 @@ function Work({ overview, period }) {
     </div>`;
 }
 
-/** @param {FindingGroup} group */
+/** @param {Api.FindingGroup} group */
 const isNote = ({ harm, level }) => harm === 'operator' && level !== 'problem';
 
 /** @param {{overview: Overview}} props */

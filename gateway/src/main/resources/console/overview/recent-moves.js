@@ -7,13 +7,13 @@ import { Status } from '../parts/status.js';
 const GROUPS = 4;
 const MOVES = 4;
 
-/** @param {MoveGroup} group */
+/** @param {Api.MoveGroup} group */
 const causeOf = ({ cause, cluster }) =>
   cluster ? `${cluster} ${cause === 'ClusterLost' ? 'lost' : 'drained'}` : causeName(cause);
 
 /**
  * Names a group by its cause. Moves for gain are the usual ones, and are named by what went where.
- * @param {MoveGroup} group
+ * @param {Api.MoveGroup} group
  */
 export function titleOf(group) {
   const [first] = group.moves;
@@ -29,8 +29,8 @@ const routes = (moves) =>
 
 /**
  * Says what a group of moves meant for users. After a loss, that is their wait and what is still down.
- * @param {MoveGroup} group
- * @param {Incident[]} incidents
+ * @param {Api.MoveGroup} group
+ * @param {Api.Incident[]} incidents
  */
 export function outcome({ cause, cluster = '', count: moved, served, longestSeconds, longestWaitSeconds }, incidents) {
   const lost = cause === 'ClusterLost';
@@ -44,7 +44,7 @@ export function outcome({ cause, cluster = '', count: moved, served, longestSeco
   return `${moved} moved${lost || longestSeconds == null ? '' : ` in ${upTo}${span(longestSeconds)}`}`;
 }
 
-/** @param {{groups: MoveGroup[], moving: Transfer[], incidents: Incident[], period: string}} props */
+/** @param {{groups: Api.MoveGroup[], moving: Transfer[], incidents: Api.Incident[], period: string}} props */
 export const RecentMoves = ({ groups, moving, incidents, period }) => html`
   <${Card} title="What moved" note=${period} aside=${html`<a href="/moves">All moves</a>`}>
     <ul class="list">

@@ -43,7 +43,7 @@ const Harm = ({ card: { down, degraded, silentSince } }) =>
 
 /**
  * A cluster with its values and the applications that it runs.
- * @param {Shown & {guests: Guest[], region?: string, withTier: boolean}} props
+ * @param {Shown & {guests: Api.Guest[], region?: string, withTier: boolean}} props
  */
 export function ClusterTile({ guests, region, withTier, ...shown }) {
   const { card, colouring } = shown;
@@ -70,14 +70,14 @@ export function ClusterTile({ guests, region, withTier, ...shown }) {
     </article>`;
 }
 
-/** @param {Guest} props */
+/** @param {Api.Guest} props */
 const GuestChip = ({ application, components, names, down, degraded }) => html`
   <a class="chip guest ${down ? 'bad' : degraded ? 'warning' : 'neutral'}"
     href=${names.length === 1 ? whyPath(application, names[0]) : applicationPath(application)}>
     <strong>${applicationName(application)}</strong> ${names.join(', ') || `×${components}`}${down ? ' · down' : degraded ? ' · degraded' : ''}
   </a>`;
 
-/** @param {{metric: string, main?: boolean} & Partial<ClusterCard['values'][string]>} props */
+/** @param {{metric: string, main?: boolean} & Partial<Api.ShownValue>} props */
 const Value = ({ metric, value, unit = '', state, estimate, main }) =>
   value != null &&
   html`

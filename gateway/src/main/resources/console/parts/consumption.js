@@ -1,11 +1,11 @@
 import { percent, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 
-/** @typedef {{name: string, unit: string, of: (consumption?: Consumption) => number | undefined}} Measure */
+/** @typedef {{name: string, unit: string, of: (consumption?: Api.Consumption) => number | undefined}} Measure */
 
 /**
  * Returns money in each currency of the given amounts, then energy and carbon.
- * @param {(Consumption | undefined)[]} amounts
+ * @param {(Api.Consumption | undefined)[]} amounts
  * @returns {Measure[]}
  */
 export function measuresOf(...amounts) {
@@ -23,7 +23,7 @@ export function measuresOf(...amounts) {
   ];
 }
 
-/** @type {(amounts: Consumption, unit: string) => number | undefined} */
+/** @type {(amounts: Api.Consumption, unit: string) => number | undefined} */
 export const amountIn = (amounts, unit) =>
   measuresOf(amounts)
     .find((measure) => measure.unit === unit)
@@ -58,7 +58,7 @@ export const beside = (amount, reference, unit) =>
 
 /**
  * Compares money, energy and carbon with a reference.
- * @param {{amount?: Consumption, reference?: Consumption}} props
+ * @param {{amount?: Api.Consumption, reference?: Api.Consumption}} props
  */
 export const Comparison = ({ amount, reference }) => html`
   <dl class="comparison">

@@ -4,7 +4,7 @@ import { html } from '../lib/html.js';
 import { Age } from './links.js';
 import { Meter } from './status.js';
 
-/** @param {{status: ComponentStatus}} props */
+/** @param {{status: Api.ComponentStatus}} props */
 export function DataFacts({ status: { component, data, pending } }) {
   if (!data) return null;
   const { summary, move, obstacle, failure, snapshotFailure, oldClaims = [] } = data;

@@ -1,7 +1,7 @@
 /**
  * Returns the times in which a component did not serve because its cluster was lost: from the silence of that
  * cluster until a later stay served. An outage that goes on has no end.
- * @param {Stay[]} stays oldest first
+ * @param {Api.Stay[]} stays oldest first
  * @returns {{cluster: string, from: string, until?: string}[]}
  */
 export function outagesOf(stays) {

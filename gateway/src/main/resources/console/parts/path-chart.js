@@ -36,7 +36,7 @@ function PathCard({ application, component, components = [], featured }) {
     withQuery(address, { since, measure: measure || null, slot: slot || null }),
     ofApplication(application),
   );
-  /** @type {ComponentPath | undefined} */
+  /** @type {Api.ComponentPath | undefined} */
   const path = resource.data;
   const untouched = !measure && !asked;
   if (featured && untouched && (resource.error ? !path : path && !varies(path))) return null;
@@ -56,7 +56,7 @@ function PathCard({ application, component, components = [], featured }) {
     </div>`;
   return html`
     <${Card} title="${component}: where it runs, and why" aside=${choices}>
-      ${!path && !resource.error ? html`<div class="path awaited"><${Loaded} resource=${resource} /></div>` : html`<${Loaded} resource=${resource}>${(/** @type {ComponentPath} */ data) => html`<${Path} path=${data} featured=${featured} />`}<//>`}
+      ${!path && !resource.error ? html`<div class="path awaited"><${Loaded} resource=${resource} /></div>` : html`<${Loaded} resource=${resource}>${(/** @type {Api.ComponentPath} */ data) => html`<${Path} path=${data} featured=${featured} />`}<//>`}
     <//>`;
 }
 
@@ -69,7 +69,7 @@ const Choice = ({ label, parameter, options, chosen, nameOf = String }) =>
       ${options.map((option) => html`<option value=${option}>${nameOf(option)}</option>`)}
     </select>`;
 
-/** @param {{path: ComponentPath, featured?: boolean}} props */
+/** @param {{path: Api.ComponentPath, featured?: boolean}} props */
 function Path({ path, featured }) {
   const colour = useClusterColour();
   const [chosen, choose] = useState('');
@@ -79,7 +79,7 @@ function Path({ path, featured }) {
   const told = selected ?? latest;
   const before = told && path.legs[path.legs.indexOf(told) - 1];
   const title = told !== latest ? 'Selected' : before ? 'Last move' : latest?.lost ? 'Last place' : 'Now';
-  const select = (/** @type {PathLeg} */ leg) => choose(leg === selected ? '' : legId(leg));
+  const select = (/** @type {Api.PathLeg} */ leg) => choose(leg === selected ? '' : legId(leg));
   const label = `Chart of the path of ${path.component}. The tables below it have its values and moves.`;
   return html`
     <div class="path ${varies(path) ? '' : 'constant'}">

@@ -50,7 +50,7 @@ export const Status = ({ state, tone = toneOf(state), plain }) =>
 
 /**
  * Shows whether users are served. The reason is the tooltip.
- * @param {{health: Health, plain?: boolean}} props
+ * @param {{health: Api.Health, plain?: boolean}} props
  */
 export const HealthBadge = ({ health: { label, reason }, plain }) =>
   html`<span title=${reason}><${Status} state=${label} plain=${plain} /></span>`;
@@ -64,7 +64,7 @@ export const ActivityBadge = ({ activity }) =>
 
 /**
  * Shows the health of an application or a component, and beside it the activity and a pause.
- * @param {{status: {health: Health, activity: string, pause?: object}}} props
+ * @param {{status: {health: Api.Health, activity: string, pause?: object}}} props
  */
 export const ApplicationState = ({ status: { health, activity, pause } }) => html`
   <span class="chips health">
@@ -75,7 +75,7 @@ export const ApplicationState = ({ status: { health, activity, pause } }) => htm
 
 /**
  * Says in how many clusters or sites a spread component serves.
- * @param {{spread: SpreadStatus}} props
+ * @param {{spread: Api.SpreadStatus}} props
  */
 export const SpreadCount = ({ spread: { serving, wanted, sites } }) =>
   `${number(serving)} of ${count(wanted, sites ? 'site' : 'cluster')}`;

@@ -116,13 +116,13 @@ export function spread(wanted, room, top, bottom) {
 
 /**
  * Returns the first time that is worth drawing: the one from which some cluster has a value.
- * @param {Pick<ComponentPath, 'times' | 'lines' | 'now'>} path
+ * @param {Pick<Api.ComponentPath, 'times' | 'lines' | 'now'>} path
  */
 export const firstKnown = ({ times, lines, now }) =>
   times.find((_, index) => lines.some(({ values }) => values[index] != null)) ?? now;
 
-/** @param {SampledValues} values */
+/** @param {Api.SampledValues} values */
 export const known = (values) => values.filter((value) => value != null);
 
-/** @param {Pick<ComponentPath, 'lines'>} path */
+/** @param {Pick<Api.ComponentPath, 'lines'>} path */
 export const varies = ({ lines }) => lines.some(({ values }) => new Set(known(values)).size > 1);

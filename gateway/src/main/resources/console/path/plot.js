@@ -19,18 +19,18 @@ import {
 import { reasonOf } from './words.js';
 
 /** @typedef {import('./geometry.js').Scale} Scale */
-/** @typedef {{path: ComponentPath, x: Scale, y: Scale, colour: (cluster: string) => string, slope: number}} Drawing */
+/** @typedef {{path: Api.ComponentPath, x: Scale, y: Scale, colour: (cluster: string) => string, slope: number}} Drawing */
 
 const TOP = 44;
 const LABEL_HEIGHT = 15;
 const LETTER_WIDTH = 6.7;
 const NARROW = 560;
 
-/** @param {PathLeg} leg */
+/** @param {Api.PathLeg} leg */
 export const legId = ({ cluster, from, foreseen }) => `${cluster}@${foreseen ? from?.slice(0, 16) : (from ?? '')}`;
 
 /**
- * @param {{path: ComponentPath, label: string, colour: Drawing['colour'], selected?: PathLeg, select: (leg: PathLeg) => void}} props
+ * @param {{path: Api.ComponentPath, label: string, colour: Drawing['colour'], selected?: Api.PathLeg, select: (leg: Api.PathLeg) => void}} props
  */
 export function Plot({ path, label, colour, selected, select }) {
   const frame = useRef(/** @type {HTMLElement | null} */ (null));
@@ -102,7 +102,7 @@ function timeLabel(time) {
   return clock === '00:00' ? date.toLocaleDateString('en-GB', { weekday: 'short', day: 'numeric' }) : clock;
 }
 
-/** @type {(values: SampledValues, drawing: Drawing) => import('./geometry.js').Point[]} */
+/** @type {(values: Api.SampledValues, drawing: Drawing) => import('./geometry.js').Point[]} */
 const lineOf = (values, { path: { times }, slope }) =>
   corners(
     times.map((time, index) => [time, values[index]]),
@@ -119,13 +119,13 @@ function Lines(drawing) {
   );
 }
 
-/** @param {Drawing & {low: SampledValues, high: SampledValues}} props */
+/** @param {Drawing & {low: Api.SampledValues, high: Api.SampledValues}} props */
 function Others({ low, high, ...drawing }) {
   const around = [...lineOf(low, drawing), ...lineOf(high, drawing).reverse()].filter(([, value]) => value != null);
   return html`<path class="others" d=${outline(around, drawing.x, drawing.y)} />`;
 }
 
-/** @type {(leg: PathLeg, path: ComponentPath) => number[]} */
+/** @type {(leg: Api.PathLeg, path: Api.ComponentPath) => number[]} */
 const extentOf = ({ from, until }, { times }) => [
   Math.max(times[0], from ? seconds(from) : 0),
   Math.min(times[times.length - 1], until ? seconds(until) : Infinity),
@@ -156,7 +156,7 @@ function notesOf({ path: { legs, times }, x }) {
 
 /**
  * The bold line, solid up to now and dashed after it, with a mark where each move arrives.
- * @param {Drawing & {selected?: PathLeg, select: (leg: PathLeg) => void, bottom: number}} props
+ * @param {Drawing & {selected?: Api.PathLeg, select: (leg: Api.PathLeg) => void, bottom: number}} props
  */
 function Legs({ selected, select, bottom, ...drawing }) {
   const { path, x, y, colour, slope } = drawing;
@@ -165,7 +165,9 @@ function Legs({ selected, select, bottom, ...drawing }) {
   const parts = legs.map((leg) => {
     const [from, until] = extentOf(leg, path);
     const thin = path.lines.find(({ cluster }) => cluster === leg.cluster);
-    const line = thin ? lineOf(thin.values, drawing) : corners(leg.points, until, slope);
+    const line = thin
+      ? lineOf(thin.values, drawing)
+      : corners(/** @type {[number, number][]} */ (leg.points), until, slope);
     return { from, until, line, whole: cut(line, from, until) };
   });
   const lines = parts.map(
@@ -199,7 +201,7 @@ function Legs({ selected, select, bottom, ...drawing }) {
 function Labels({ letters, bottom, ...drawing }) {
   const { path, x, y, colour } = drawing;
   const { lines, others, times, legs } = path;
-  const last = (/** @type {SampledValues} */ values) => y(lineOf(values, drawing).at(-1)?.[1] ?? 0);
+  const last = (/** @type {Api.SampledValues} */ values) => y(lineOf(values, drawing).at(-1)?.[1] ?? 0);
   const here = legs.filter(({ foreseen, lost }) => !foreseen && !lost).at(-1)?.cluster;
   const labels = [
     ...lines.map(({ cluster, values }) => ({ name: cluster, tone: colour(cluster), at: last(values) })),
@@ -232,7 +234,7 @@ const shortened = (name, letters) =>
 
 /**
  * The stays as a row of buttons below the axis, by which a keyboard reaches the reason of each move.
- * @param {Drawing & {selected?: PathLeg, select: (leg: PathLeg) => void}} props
+ * @param {Drawing & {selected?: Api.PathLeg, select: (leg: Api.PathLeg) => void}} props
  */
 const Strip = ({ path, x, colour, selected, select }) => html`
   <div class="strip" role="group" aria-label="Stays of ${path.component}">

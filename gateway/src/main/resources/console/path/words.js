@@ -18,7 +18,7 @@ export const measureName = (measure) => MEASURES.get(measure) ?? metricName(meas
 
 /**
  * Says what the lines are.
- * @param {ComponentPath} path
+ * @param {Api.ComponentPath} path
  */
 export function captionOf({ measure, component, perNode, withoutValue, outlook, lines }) {
   const subject = measure.includes('.') ? '' : perNode ? ' of one node' : ` of ${component}`;
@@ -55,7 +55,7 @@ export const withoutDetails = (sentence) => sentence.replace(/ \([^()]*\)\.$/, '
 
 /**
  * Says where the component goes next, or that it stays.
- * @param {{path: ComponentPath}} props
+ * @param {{path: Api.ComponentPath}} props
  */
 export function NextMove({ path: { nextMove, foreseenUntil, remark, now } }) {
   const none = foreseenUntil
@@ -76,7 +76,7 @@ export function NextMove({ path: { nextMove, foreseenUntil, remark, now } }) {
 
 /**
  * Says when and why the component came to a cluster.
- * @param {{title: string, leg: PathLeg, before?: PathLeg, now: number, brief: boolean}} props
+ * @param {{title: string, leg: Api.PathLeg, before?: Api.PathLeg, now: number, brief: boolean}} props
  */
 export function Arrival({ title, leg, before, now, brief }) {
   const when = leg.from && (leg.foreseen ? foreseenTime(leg.from, now) : `at ${minute(leg.from)}`);
@@ -95,16 +95,16 @@ export function Arrival({ title, leg, before, now, brief }) {
 
 /**
  * The content of the chart as two tables.
- * @param {{path: ComponentPath}} props
+ * @param {{path: Api.ComponentPath}} props
  */
 export function PathTables({ path: { lines, others, legs, times, now, unit } }) {
   const present = times.indexOf(now);
-  /** @type {(values: SampledValues) => string} */
+  /** @type {(values: Api.SampledValues) => string} */
   const range = (values) => {
     const ends = known(values).length ? [Math.min(...known(values)), Math.max(...known(values))] : [];
     return [...new Set(ends.map((value) => quantity(value, unit)))].join(' to ') || '–';
   };
-  /** @type {(name: Children, series: SampledValues[], why: string) => Children[]} */
+  /** @type {(name: Children, series: Api.SampledValues[], why: string) => Children[]} */
   const row = (name, series, why) => [
     name,
     range(series.flatMap((values) => values.slice(0, present))),

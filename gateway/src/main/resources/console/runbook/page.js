@@ -36,7 +36,7 @@ const Article = ({ article }) => html`
     ${article?.blocks.map((block) => html`<${Block} ...${block} />`) ?? html`<${Empty} title="The runbook has no such entry" />`}
   </article>`;
 
-/** @param {RunbookBlock} props */
+/** @param {Api.RunbookBlock} props */
 function Block({ kind, rows }) {
   const [[first]] = rows;
   if (kind === 'commands') return html`<${Code} label="Commands">${first.spans[0].text}<//>`;
@@ -44,13 +44,13 @@ function Block({ kind, rows }) {
   if (kind !== 'table') return html`<p>${text(first)}</p>`;
   const columns = rows[0].map(({ spans }, index) => [
     spans.map((span) => span.text).join(''),
-    (/** @type {RunbookCell[]} */ row) => text(row[index]),
+    (/** @type {Api.RunbookCell[]} */ row) => text(row[index]),
     'wide',
   ]);
   return html`<${Table} columns=${columns} rows=${rows.slice(1)} />`;
 }
 
-/** @param {RunbookCell} cell */
+/** @param {Api.RunbookCell} cell */
 const text = ({ spans }) =>
   spans.map(({ style, text: words, target = '' }) => {
     if (style === 'code') return html`<code>${words}</code>`;

@@ -8,14 +8,14 @@ import { Table } from '../parts/table.js';
 /** @typedef {import('../parts/consumption.js').Measure} Measure */
 /** @typedef {{name: string, note?: string, text: (measure: Measure) => string | undefined}} Row */
 
-/** @param {SavingsLine} line */
+/** @param {Api.SavingsLine} line */
 const forcedCauses = ({ movesByCause }) =>
   Object.entries(movesByCause).filter(([cause]) => cause !== 'Gain' && cause !== 'UNKNOWN');
 
-/** @param {SavingsLine} line */
+/** @param {Api.SavingsLine} line */
 const forcedMoves = (line) => forcedCauses(line).reduce((sum, [, moves]) => sum + moves, 0);
 
-/** @type {(amounts: Consumption | undefined, measure: Measure) => string | undefined} */
+/** @type {(amounts: Api.Consumption | undefined, measure: Measure) => string | undefined} */
 function savedText(amounts, { unit, of }) {
   const amount = of(amounts);
   return amount == null ? undefined : savingText(amount, unit);
@@ -23,7 +23,7 @@ function savedText(amounts, { unit, of }) {
 
 /**
  * Returns the saving against the best fixed cluster as text, or nothing if it is not known.
- * @param {Pick<SavingsLine, 'bestFixed'>} line
+ * @param {Pick<Api.SavingsLine, 'bestFixed'>} line
  * @param {Measure} measure
  */
 function againstBestFixed({ bestFixed }, measure) {
@@ -33,7 +33,7 @@ function againstBestFixed({ bestFixed }, measure) {
   return text && (bestFixed.atLeast.includes(quantityName) ? `${bound} ${text}` : text);
 }
 
-/** @type {(name: string, amounts: Consumption | undefined, note?: string) => Row} */
+/** @type {(name: string, amounts: Api.Consumption | undefined, note?: string) => Row} */
 const row = (name, amounts, note) => ({ name, note, text: (measure) => savedText(amounts, measure) });
 
 /** @type {(first: string, measures: Measure[]) => import('../parts/table.js').Columns<Row>} */
@@ -48,13 +48,13 @@ const amountColumn = (measure) => [measure.name, ({ text }) => text(measure) ?? 
 /** @type {(names?: string[]) => string} */
 const list = (names = []) => names.join(', ');
 
-/** @param {NonNullable<SavingsLine['perMonth']>} rate */
+/** @param {NonNullable<Api.SavingsLine['perMonth']>} rate */
 const projection = ({ countedSeconds, rough }) =>
   `Projected from ${span(countedSeconds)}.${rough ? ' That is a rough guess, because prices and carbon change over a day.' : ''}`;
 
 /**
  * Shows where the saving comes from, and the rates per month.
- * @param {{total: SavingsLine, measures: Measure[], notes: UsageNotes}} props
+ * @param {{total: Api.SavingsLine, measures: Measure[], notes: Api.UsageNotes}} props
  */
 export function Breakdown({ total, measures, notes }) {
   const { savedBy, movesByCause, bestFixed, perMonth } = total;
@@ -106,7 +106,7 @@ export function Breakdown({ total, measures, notes }) {
     ${rates && html`<${Card} title="Per month" note=${projection(perMonth)}><${Table} columns=${columnsOf('At this rate', measures)} rows=${rates} /><//>`}`;
 }
 
-/** @param {TrafficUse} traffic */
+/** @param {Api.TrafficUse} traffic */
 function trafficText({ gigabytes, money = {} }) {
   const price = Object.entries(money).map(([currency, amount]) => quantity(amount, currency));
   return `${number(gigabytes)} GB${price.length ? ` for ${list(price)}` : ''}`;
@@ -114,7 +114,7 @@ function trafficText({ gigabytes, money = {} }) {
 
 /**
  * Says what the sums include, rest on and leave out.
- * @param {{total: SavingsLine, unknown: Savings['unknown'], notes: UsageNotes}} props
+ * @param {{total: Api.SavingsLine, unknown: Api.SavingsReport['unknown'], notes: Api.UsageNotes}} props
  */
 export function Caveats({ total: { traffic, baselineTraffic, bestFixed }, unknown, notes }) {
   /** @type {(clusters: Record<string, string[]> | undefined, sentence: (what: string, names: string) => string) => string[]} */

@@ -6,7 +6,7 @@ import { Card, Empty } from '../parts/layout.js';
 
 /**
  * What chosen moves save per month at the rate of a line's period, and the outages that failovers avoided.
- * @param {{line: SavingsLine}} props
+ * @param {{line: Api.SavingsLine}} props
  */
 export function SavedCard({ line }) {
   const rate = line.perMonth;
@@ -23,7 +23,7 @@ export function SavedCard({ line }) {
     <//>`;
 }
 
-/** @param {{measure: import('../parts/consumption.js').Measure, rate: MonthlyRate}} props */
+/** @param {{measure: import('../parts/consumption.js').Measure, rate: Api.MonthlyRate}} props */
 function Rate({ measure: { name, unit, of }, rate }) {
   const [saved, baseline] = [of(rate.savedByChoice) ?? 0, of(rate.baseline) ?? 0];
   return html`
@@ -33,6 +33,6 @@ function Rate({ measure: { name, unit, of }, rate }) {
     </div>`;
 }
 
-/** @param {{line: SavingsLine}} props */
+/** @param {{line: Api.SavingsLine}} props */
 const Outages = ({ line }) => html`
   <p class="outages"><${Icon} name="good" /><span><strong>${count(line.outagesAvoided, 'outage')} avoided</strong> by failover in that time</span></p>`;

@@ -28,7 +28,7 @@ export function SavingsPage() {
       <${Download} query=${query} />
     <//>
     ${query.namespace && html`<${Notice}>Only the team ${query.namespace}. <a href=${here({ namespace: null, after: null })}>Show all teams</a><//>`}
-    <${Loaded} resource=${resource}>${(/** @type {Savings} */ savings) => html`<${Content} savings=${savings} query=${query} />`}<//>`;
+    <${Loaded} resource=${resource}>${(/** @type {Api.SavingsReport} */ savings) => html`<${Content} savings=${savings} query=${query} />`}<//>`;
 }
 
 /** @typedef {{since: string, namespace: string | null}} Query */
@@ -37,7 +37,7 @@ export function SavingsPage() {
 const Download = ({ query, by }) => html`
   <a class="button" download aria-label=${by && `CSV by ${by}`} href=${withQuery(`${API}/savings.csv`, { ...query, by })}><${Icon} name="download" />CSV</a>`;
 
-/** @param {{savings: Savings, query: Query}} props */
+/** @param {{savings: Api.SavingsReport, query: Query}} props */
 function Content({
   savings: { countedFrom, total, namespaces, applications, period, periods, unknown, notes },
   query,
@@ -49,11 +49,11 @@ function Content({
   }
   const measures = measuresOf(total.used, total.baseline);
   const note = `Per month, at the rate since ${moment(countedFrom)}.`;
-  /** @type {import('../parts/table.js').Columns<SavingsLine>} */
+  /** @type {import('../parts/table.js').Columns<Api.SavingsLine>} */
   const columns = [['Moves', movesCell, 'number'], ...measures.map(rateColumn)];
-  /** @param {SavingsLine} line */
+  /** @param {Api.SavingsLine} line */
   const team = ({ name }) => html`<a class="name strong" href=${here({ namespace: name, after: null })}>${name}</a>`;
-  /** @param {SavingsLine} line */
+  /** @param {Api.SavingsLine} line */
   const application = ({ name }) => html`<${ApplicationLink} application=${name} />`;
   return html`
     <div class="columns">${measures.map((measure) => html`<${Total} measure=${measure} total=${total} period=${period} periods=${periods} />`)}</div>
@@ -74,7 +74,7 @@ function Content({
     <${Caveats} total=${total} unknown=${unknown} notes=${notes} />`;
 }
 
-/** @param {{total: SavingsLine, measures: Measure[]}} props */
+/** @param {{total: Api.SavingsLine, measures: Measure[]}} props */
 function Forced({ total, measures }) {
   const amounts = measures.flatMap(({ name, unit, of }) => {
     const amount = of(total.perMonth?.savedByForcedMoves ?? total.savedBy.forced);
@@ -91,13 +91,13 @@ function Forced({ total, measures }) {
 /** @param {{namespace: string | null}} props */
 function Months({ namespace }) {
   const query = { since: ALL_MONTHS, namespace };
-  /** @type {SavingsMonth[]} */
+  /** @type {Api.SavingsMonth[]} */
   const months = useResource(withQuery('/savings', { ...query, limit: 1 }), never).data?.months ?? [];
   if (!months.length) return null;
-  /** @param {SavingsMonth} month */
+  /** @param {Api.SavingsMonth} month */
   const name = ({ month, countedSeconds }) =>
     html`<strong>${monthName(month)}</strong><p class="small muted">${span(countedSeconds)} counted</p>`;
-  /** @type {import('../parts/table.js').Columns<SavingsMonth>} */
+  /** @type {import('../parts/table.js').Columns<Api.SavingsMonth>} */
   const columns = [
     ['Month', name],
     ['Outages avoided', ({ total }) => total.outagesAvoided, 'number'],
@@ -113,19 +113,19 @@ function Months({ namespace }) {
 const monthName = (month) =>
   new Date(`${month}-01T00:00Z`).toLocaleDateString('en-GB', { month: 'long', year: 'numeric', timeZone: 'UTC' });
 
-/** @param {SavingsLine} line */
+/** @param {Api.SavingsLine} line */
 function movesCell({ moves, outagesAvoided }) {
   return html`${moves}${outagesAvoided > 0 && html`<p class="small muted">${count(outagesAvoided, 'outage')} avoided</p>`}`;
 }
 
-/** @type {(measure: Measure) => import('../parts/table.js').Columns<SavingsLine>[number]} */
+/** @type {(measure: Measure) => import('../parts/table.js').Columns<Api.SavingsLine>[number]} */
 const rateColumn = (measure) => [
   `${measure.name} a month`,
   ({ perMonth }) => (perMonth ? savedCell(perMonth, measure) : NONE),
   'number',
 ];
 
-/** @type {(measure: Measure) => import('../parts/table.js').Columns<SavingsMonth>[number]} */
+/** @type {(measure: Measure) => import('../parts/table.js').Columns<Api.SavingsMonth>[number]} */
 const monthColumn = (measure) => [measure.name, ({ total }) => savedCell(total, measure), 'number'];
 
 /** @type {(sums: ChoiceSums, measure: Measure) => Children} */
@@ -137,7 +137,7 @@ function savedCell({ used, baseline, savedByChoice }, { unit, of }) {
     <p class="small muted">${saved && reference > 0 ? `${percent(Math.abs(saved) / reference)} · ` : ''}${quantity(of(used) ?? 0, unit)} used</p>`;
 }
 
-/** @param {{measure: Measure, total: SavingsLine, period: string, periods: Savings['periods']}} props */
+/** @param {{measure: Measure, total: Api.SavingsLine, period: string, periods: Api.SavingsReport['periods']}} props */
 function Total({ measure: { name, unit, of }, total, period, periods }) {
   const sums = total.perMonth ?? total;
   const [used, baseline, saved] = [of(sums.used), of(sums.baseline), of(sums.savedByChoice)];

@@ -31,7 +31,7 @@ export function Search() {
     ${open && html`<${SearchDialog} onClose=${() => setOpen(false)} />`}`;
 }
 
-/** @param {Hit} hit */
+/** @param {Api.SearchHit} hit */
 function resultOf({ kind, name, application = name }) {
   if (kind === 'cluster') return { icon: kind, name, note: 'Cluster', path: clusterPath(name) };
   const owner = applicationName(application);

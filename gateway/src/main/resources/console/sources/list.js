@@ -8,7 +8,7 @@ import { PagedTable, TextFilter } from '../parts/table.js';
 
 const MAX_NAMED = 8;
 
-/** @param {{source: SourceStatus}} props */
+/** @param {{source: Api.SourceStatus}} props */
 function Reach({ source: { clusters, components, unmatched } }) {
   const all = [
     ...clusters.map((name) => html`<${ClusterLink} name=${name} />`),
@@ -23,7 +23,7 @@ function Reach({ source: { clusters, components, unmatched } }) {
     </span>`;
 }
 
-/** @type {import('../parts/table.js').Columns<SourceStatus>} */
+/** @type {import('../parts/table.js').Columns<Api.SourceStatus>} */
 const COLUMNS = [
   ['Source', ({ source }) => html`<strong>${source}</strong>`],
   ['State', ({ state }) => html`<${Status} state=${state} />`],

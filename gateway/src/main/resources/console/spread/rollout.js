@@ -14,10 +14,10 @@ const ON_FAILURE = {
   Pause: 'If a copy fails, the roll-out stops.',
 };
 
-/** @param {RolloutStatus} [rollout] */
+/** @param {Api.RolloutStatus} [rollout] */
 export const hasStopped = (rollout) => !!rollout && !['Progressing', 'Complete'].includes(rollout.state);
 
-/** @param {{application: string, rollout?: RolloutStatus}} props */
+/** @param {{application: string, rollout?: Api.RolloutStatus}} props */
 export function Rollout({ application, rollout }) {
   // Without waves, the states of the components say all that there is to say.
   if (!rollout || !(hasStopped(rollout) || (rollout.state === 'Progressing' && rollout.wave > 0))) return null;
@@ -52,7 +52,7 @@ export function Rollout({ application, rollout }) {
     </section>`;
 }
 
-/** @param {{rollout: RolloutStatus, tone: string}} props */
+/** @param {{rollout: Api.RolloutStatus, tone: string}} props */
 function Waves({ rollout, tone }) {
   const { wave: present, waves, copiesAfter = [], paused } = rollout;
   const now = hasStopped(rollout) ? 'failed' : paused ? 'paused' : 'now';

@@ -3,7 +3,7 @@ import { html } from '../lib/html.js';
 
 /**
  * What a change would do to the sites of a component, as an item of a list.
- * @param {{name: Children, sites: SiteChanges}} props
+ * @param {{name: Children, sites: Api.SiteChanges}} props
  */
 export const SiteChangeItem = ({ name, sites: { before, after, exceptions } }) => html`
   <li>

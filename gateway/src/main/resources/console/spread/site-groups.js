@@ -1,6 +1,6 @@
 // Groups and filters the sites of a component. The gateway has derived their states, and put the exceptions first.
 
-/** @typedef {{id: string, name: string, look: string, sites: SlotStatus[]}} SiteGroup */
+/** @typedef {{id: string, name: string, look: string, sites: Api.SlotStatus[]}} SiteGroup */
 
 /** @type {Record<string, string>} */
 export const SLOT_TONES = {
@@ -14,14 +14,14 @@ export const SLOT_TONES = {
 
 /**
  * Returns one group for each state. Sites that serve have one for each version, the newest first.
- * @type {(sites: SlotStatus[], rollout?: RolloutStatus) => SiteGroup[]}
+ * @type {(sites: Api.SlotStatus[], rollout?: Api.RolloutStatus) => SiteGroup[]}
  */
 export function groupsOf(sites, rollout) {
   /** @type {Map<string, SiteGroup>} */
   const groups = new Map();
   const serving = sites.filter(({ state }) => state === 'Serving');
   const generations = [...new Set(serving.map(({ generation = 0 }) => generation))].sort((a, b) => b - a);
-  /** @type {(id: string, name: string, look: string, site: SlotStatus) => void} */
+  /** @type {(id: string, name: string, look: string, site: Api.SlotStatus) => void} */
   const add = (id, name, look, site) => {
     if (!groups.has(id)) groups.set(id, { id, name, look, sites: [] });
     groups.get(id)?.sites.push(site);
@@ -41,20 +41,20 @@ export function groupsOf(sites, rollout) {
 
 /**
  * Whether a generation is the one that a roll-out has not completed yet.
- * @type {(generation?: number, rollout?: RolloutStatus) => boolean}
+ * @type {(generation?: number, rollout?: Api.RolloutStatus) => boolean}
  */
 export const isOnTrial = (generation, rollout) => rollout?.from != null && generation === rollout.to;
 
 /**
  * Returns the generation that a cluster has reported, and the wanted one if that differs.
- * @type {(slot: SlotStatus) => string | undefined}
+ * @type {(slot: Api.SlotStatus) => string | undefined}
  */
 export const generationOf = ({ generation, wantedGeneration }) =>
   wantedGeneration == null || wantedGeneration === generation
     ? generation?.toString()
     : `${generation ?? 'none'} (${wantedGeneration} wanted)`;
 
-/** @type {(generation: number, rollout?: RolloutStatus) => string} */
+/** @type {(generation: number, rollout?: Api.RolloutStatus) => string} */
 const versionOf = (generation, rollout) =>
   isOnTrial(generation, rollout)
     ? 'the new version'
@@ -64,7 +64,7 @@ const versionOf = (generation, rollout) =>
 
 /**
  * Returns a test for the sites whose name, state or reason has all words of a text.
- * @type {(text: string) => (site: SlotStatus) => boolean}
+ * @type {(text: string) => (site: Api.SlotStatus) => boolean}
  */
 export function matching(text) {
   const wanted = text.toLowerCase().split(/\s+/).filter(Boolean);

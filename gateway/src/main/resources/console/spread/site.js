@@ -12,7 +12,7 @@ import { SlotState } from './slots.js';
 
 /**
  * One site with its labels, pods and objects, which are fetched only now.
- * @param {{status: ComponentStatus, cluster: string}} props
+ * @param {{status: Api.ComponentStatus, cluster: string}} props
  */
 export function SiteDialog({ status: { application, component, slots = [] }, cluster }) {
   const slot = slots.find((one) => one.cluster === cluster);
@@ -28,13 +28,13 @@ export function SiteDialog({ status: { application, component, slots = [] }, clu
     <//>`;
 }
 
-/** @param {{application: string, component: string, cluster: string, slot: SlotStatus}} props */
+/** @param {{application: string, component: string, cluster: string, slot: Api.SlotStatus}} props */
 function Site({ application, component, cluster, slot }) {
   const resource = useResource(
     withQuery(componentPath(application, component), { cluster }),
     (change) => ofApplication(application)(change) || ofCluster(cluster)(change),
   );
-  /** @type {ClusterDetail | undefined} */
+  /** @type {Api.ClusterDetail | undefined} */
   const member = useResource(`/clusters/${cluster}`, ofCluster(cluster)).data;
   return html`
     <div class="stack tight">
@@ -46,6 +46,6 @@ function Site({ application, component, cluster, slot }) {
       ${slot.reason && html`<p class="prose"><${Sentence} text=${capital(slot.reason)} /></p>`}
     </div>
     <${Loaded} resource=${resource}>
-      ${(/** @type {ComponentDetail} */ { copies }) => copies.map((copy) => html`<${Copy} key=${copy.cluster} copy=${copy} />`)}
+      ${(/** @type {Api.ComponentDetail} */ { copies }) => copies.map((copy) => html`<${Copy} key=${copy.cluster} copy=${copy} />`)}
     <//>`;
 }

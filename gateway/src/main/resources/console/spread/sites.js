@@ -17,12 +17,12 @@ import './styles.js';
 const FIRST_ROWS = 6;
 const MORE_ROWS = 50;
 
-/** @param {ComponentStatus} status */
+/** @param {Api.ComponentStatus} status */
 export const runsAtSites = ({ spread }) => !!spread?.sites;
 
 /**
  * Shows the sites of one component, which the user picks if several run at every site.
- * @param {{components: ComponentStatus[], rollout?: RolloutStatus}} props
+ * @param {{components: Api.ComponentStatus[], rollout?: Api.RolloutStatus}} props
  */
 export function Sites({ components, rollout }) {
   const asked = useParameter('sites');
@@ -48,11 +48,11 @@ export function Sites({ components, rollout }) {
     ${opened && html`<${SiteDialog} key=${opened} status=${status} cluster=${opened} />`}`;
 }
 
-/** @param {{sites: SlotStatus[], rollout?: RolloutStatus}} props */
+/** @param {{sites: Api.SlotStatus[], rollout?: Api.RolloutStatus}} props */
 function Fleet({ sites, rollout }) {
   const [shown, text, labels] = [useParameter('show'), useParameter('q'), useParameter('labels')];
   const labelled = useResource(labels ? withQuery('/clusters', { labelSelector: labels, limit: 1000 }) : null, never);
-  /** @type {Page<ClusterCard> | undefined} */
+  /** @type {Page<Api.ClusterCard> | undefined} */
   const page = labelled.data;
   const names = page && new Set(page.items.map(({ cluster }) => cluster));
   const groups = groupsOf(sites, rollout);
@@ -90,7 +90,7 @@ function openSite({ target }) {
 
 /**
  * The squares are one picture, so that a keyboard need not pass hundreds of them. The table leads to the same sites.
- * @param {{groups: import('./site-groups.js').SiteGroup[], found: Set<SlotStatus>}} props
+ * @param {{groups: import('./site-groups.js').SiteGroup[], found: Set<Api.SlotStatus>}} props
  */
 function Grid({ groups, found }) {
   const label = groups.map(({ name, sites }) => `${name}: ${count(sites.length, 'site')}`).join('. ');
@@ -103,10 +103,10 @@ function Grid({ groups, found }) {
   return html`<div class="site-grid" role="img" aria-label=${label} onClick=${openSite}>${squares}</div>`;
 }
 
-/** @param {{sites: SlotStatus[], rollout?: RolloutStatus, filtered: boolean}} props */
+/** @param {{sites: Api.SlotStatus[], rollout?: Api.RolloutStatus, filtered: boolean}} props */
 function Rows({ sites, rollout, filtered }) {
   const [most, setMost] = useState(FIRST_ROWS);
-  /** @type {import('../parts/table.js').Columns<SlotStatus>} */
+  /** @type {import('../parts/table.js').Columns<Api.SlotStatus>} */
   const columns = [
     ['Site', ({ cluster }) => html`<a class="strong" href=${here({ site: cluster })}>${cluster}</a>`, 'short'],
     ['State', (slot) => html`<${SlotState} slot=${slot} />`, 'short'],

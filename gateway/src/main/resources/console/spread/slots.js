@@ -9,14 +9,14 @@ import { Table } from '../parts/table.js';
 import { generationOf, SLOT_TONES } from './site-groups.js';
 import './styles.js';
 
-/** @param {{slot: SlotStatus}} props */
+/** @param {{slot: Api.SlotStatus}} props */
 export const SlotState = ({ slot: { state, since } }) => html`
   <span>
     <${Status} state=${state} tone=${SLOT_TONES[state]} plain />
     ${since && html`<span class="muted small"> since <${Time} at=${since} /></span>`}
   </span>`;
 
-/** @param {SlotStatus} slot */
+/** @param {Api.SlotStatus} slot */
 const placeOf = ({ cluster, movingTo }) =>
   movingTo
     ? html`<${Route} from=${cluster} to=${movingTo} />`
@@ -24,15 +24,15 @@ const placeOf = ({ cluster, movingTo }) =>
       ? html`<strong><${ClusterLink} name=${cluster} /></strong>`
       : html`<span class="muted">No cluster</span>`;
 
-/** @param {{status: ComponentStatus}} props */
+/** @param {{status: Api.ComponentStatus}} props */
 export function Slots({ status: { component, spread, slots = [] } }) {
   if (!spread || spread.sites) return null;
   const { across } = spread;
-  /** @type {import('../parts/table.js').Columns<SlotStatus>} */
+  /** @type {import('../parts/table.js').Columns<Api.SlotStatus>} */
   const label = across
     ? [['Label', ({ labelValue }) => labelValue && html`<span class="chip">${across}=${labelValue}</span>`, 'short']]
     : [];
-  /** @type {import('../parts/table.js').Columns<SlotStatus>} */
+  /** @type {import('../parts/table.js').Columns<Api.SlotStatus>} */
   const columns = [
     ['Slot', ({ slot }) => html`<span class="muted">${slot}</span>`, 'short minor'],
     ['Cluster', placeOf, 'short'],

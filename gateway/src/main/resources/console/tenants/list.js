@@ -17,7 +17,7 @@ function bytes(amount) {
   return `${number(amount / 1024 ** power)} ${BYTE_UNITS[power]}`;
 }
 
-/** @type {[name: string, field: keyof QuotaUsage, text: (amount: number) => string][]} */
+/** @type {[name: string, field: keyof Api.QuotaUsage, text: (amount: number) => string][]} */
 const RESOURCES = [
   ['Components', 'components', number],
   ['CPU', 'cpuMillis', (millis) => number(millis / 1000)],
@@ -35,7 +35,7 @@ function Share({ used, limit, text }) {
 /** @param {{names: string[]}} props */
 const Names = ({ names }) => html`<span class="chips">${names.map((name) => html`<code>${name}</code>`)}</span>`;
 
-/** @param {{tenant: Tenant}} props */
+/** @param {{tenant: Api.Tenant}} props */
 function Lists({ tenant: { clusters, hosts, kinds, allow = {} } }) {
   const further = Object.entries({ kinds, ...allow }).filter(([, names]) => names.length);
   return html`
@@ -49,7 +49,7 @@ function Lists({ tenant: { clusters, hosts, kinds, allow = {} } }) {
     </dl>`;
 }
 
-/** @param {{detail: TenantDetail}} props */
+/** @param {{detail: Api.TenantDetail}} props */
 const KeptUses = ({ detail: { kept, keptTotal } }) => html`
   <${Notice}>
     <strong>These applications keep what the tenant does not allow. No other application gets it.</strong>
@@ -57,14 +57,14 @@ const KeptUses = ({ detail: { kept, keptTotal } }) => html`
     ${keptTotal > kept.length && html`<p class="muted">and ${number(keptTotal - kept.length)} more</p>`}
   <//>`;
 
-/** @param {TenantDetail} detail */
+/** @param {Api.TenantDetail} detail */
 function noteOf({ tenant, applications }) {
   if (tenant.namespace === DEFAULT_TENANT) return 'Each namespace without a tenant of its own has these limits.';
   const origin = tenant.inherited ? 'the limits of the default tenant' : tenant.owner && `managed in ${tenant.owner}`;
   return [count(applications, 'application'), origin].filter(Boolean).join(' · ');
 }
 
-/** @param {{detail: TenantDetail}} props */
+/** @param {{detail: Api.TenantDetail}} props */
 function TenantCard({ detail }) {
   const { tenant, used } = detail;
   const isDefault = tenant.namespace === DEFAULT_TENANT;
@@ -104,7 +104,7 @@ export function TenantList() {
       <${TextFilter} label="Filter by name" />
     <//>
     <${Loaded} resource=${resource}>
-      ${(/** @type {Page<TenantDetail>} */ page) => html`
+      ${(/** @type {Page<Api.TenantDetail>} */ page) => html`
         ${page.items.map((detail) => html`<${TenantCard} key=${detail.tenant.namespace} detail=${detail} />`)}
         ${!page.items.length && html`<div class="card">${empty}</div>`}
         <${Pager} page=${page} />`}

@@ -11,7 +11,7 @@ const FIRST = 6;
 
 /**
  * What would fit nowhere, what would hold up a drain, the cost, and what would move.
- * @param {{answer: Answer}} props
+ * @param {{answer: Api.WhatIfAnswer}} props
  */
 export const WhatIfAnswer = ({ answer: { moves, unplaced, blocked, sites = [], before, after, remarks } }) => html`
   <${Group} tone="bad" verdict="would fit nowhere" items=${unplaced.filter(({ remaining }) => !remaining?.length)} />

@@ -29,7 +29,7 @@ const Select = ({ label, value, options, onChange }) => html`
     ${options.map(([key, name]) => html`<option value=${key}>${name}</option>`)}
   </select>`;
 
-/** @param {{clause: Clause, clusters: ClusterCard[], onChange: (clause: Clause) => void, onRemove?: () => void}} props */
+/** @param {{clause: Clause, clusters: Api.ClusterCard[], onChange: (clause: Clause) => void, onRemove?: () => void}} props */
 export function ClauseForm({ clause, clusters, onChange, onRemove }) {
   const { kind, subject, detail, factor } = clause;
   /** @param {string} next */
@@ -83,10 +83,10 @@ function subjectFor(kind, before) {
 function ApplicationClause({ clause, onChange }) {
   const [typed, setTyped] = useState(clause.subject);
   const [id] = useState(() => `applications-${Math.random()}`);
-  /** @type {AppStatus[]} */
+  /** @type {Api.AppStatus[]} */
   const found = useAnswer({ path: withQuery('/applications', { q: typed || null, limit: 20 }) }).data?.items ?? [];
   const named = clause.kind === 'weights' && /^[\w-]+\/[\w-]+$/.test(clause.subject);
-  /** @type {AppStatus | undefined} */
+  /** @type {Api.AppStatus | undefined} */
   const status = useResource(named ? `/applications/${clause.subject}` : null, never).data?.status;
   const match = found.find(({ application }) => application === typed);
   useEffect(() => {

@@ -17,7 +17,7 @@ const RENEW_MILLIS = 15_000;
 
 export function WhatIfPanel() {
   const clauses = useClauses();
-  /** @type {ClusterCard[]} */
+  /** @type {Api.ClusterCard[]} */
   const clusters = useResource('/clusters?limit=500', never).data?.items ?? [];
   const question = questionOf(clauses);
   const now = useNow(RENEW_MILLIS);
@@ -48,7 +48,7 @@ export function WhatIfPanel() {
             ? html`
               <div><button type="button" onClick=${() => ask([...clauses, readClause('')])}><${Icon} name="plus" />And also</button></div>
               <section class="preview stack ${answer.current ? '' : 'outdated'}" aria-label="Answer" aria-busy=${!answer.current}>
-                <${Loaded} resource=${answer}>${(/** @type {Answer} */ data) => html`<${WhatIfAnswer} answer=${data} />`}<//>
+                <${Loaded} resource=${answer}>${(/** @type {Api.WhatIfAnswer} */ data) => html`<${WhatIfAnswer} answer=${data} />`}<//>
               </section>
               <${NextSteps} clauses=${clauses.filter(isComplete)} />`
             : html`<${Empty} icon="whatif" title="Ask a question">See what would move, what would fit nowhere, and what it would cost.<//>`

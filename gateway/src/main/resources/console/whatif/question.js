@@ -24,7 +24,7 @@ export const KINDS = {
 export const OF_APPLICATION = ['weights', 'tier', 'noAffinity', 'noConstraint'];
 
 /** The answer that the panel shows, which the map draws as dashed arrows. */
-export const supposed = new Store(/** @type {Answer | null} */ (null));
+export const supposed = new Store(/** @type {Api.WhatIfAnswer | null} */ (null));
 
 /** @type {(text: string) => Clause} */
 export function readClause(text) {
@@ -86,7 +86,7 @@ const list = (text) => (text ? text.split(',') : []);
 
 /**
  * Returns the clauses of a question that advice has asked.
- * @param {AdviceQuestion} question
+ * @param {Api.WhatIfQuestion} question
  */
 export function clausesOf({ lost = [], uncordoned = [], weights = [], placements = [] }) {
   /** @type {(kind: string, subject: string, detail?: string, factor?: string) => Clause} */
