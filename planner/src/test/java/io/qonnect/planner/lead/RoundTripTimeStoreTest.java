@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.report.NetworkReport;
@@ -25,7 +25,7 @@ class RoundTripTimeStoreTest {
         distances.declare(
                 "a",
                 ClusterRegistration.open("a", Tier.edge, null, null, Map.of(), Map.of())
-                        .withConnectivity(new Connectivity(null, null, null, Map.of("b", "12 ms"))));
+                        .withConnectivity(TestRecords.connectivity(null, null, null, Map.of("b", "12 ms"))));
         assertThat(distances.between("b", "a")).isEqualTo(new RoundTripTime(12, 0));
 
         distances.declare("a", null);
@@ -79,7 +79,7 @@ class RoundTripTimeStoreTest {
 
     /** Returns the report of one connection; null milliseconds = the connection failed. */
     static NetworkReport towards(String cluster, @Nullable Double millis, long ageMillis) {
-        ProbePeers.Peer peer = new ProbePeers.Peer(cluster, "node ports", "10.0.0.1", 30000);
+        ProbePeers.Peer peer = TestRecords.peer(cluster, "node ports", "10.0.0.1", 30000);
         String failure = millis == null ? "connection refused" : null;
         return new NetworkReport(
                 ServiceEndpoints.NONE,
