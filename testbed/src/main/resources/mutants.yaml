@@ -166,7 +166,7 @@
   patches:
     - source: io/qonnect/testbed/simulation/cluster/SimMemberCluster.java
       find: '} else if (entry != null && entry.value() instanceof byte[] bytes) {'
-      put: "} else if (entry != null && entry.value() == null) {\n                ComponentKey gone = ComponentKey.parse(entry.key());\n                if (objects.running.containsKey(gone)) {\n                    controller.delete(new Command(gone, Stamp.NONE, 0, Command.Action.Stop, 0, List.of()));\n                }\n            } else if (entry != null && entry.value() instanceof byte[] bytes) {"
+      put: "} else if (entry != null && entry.value() == null) {\n                ComponentKey gone = ComponentKey.parse(entry.key());\n                if (objects.running.containsKey(gone)) {\n                    controller.delete(Command.builder(gone, Stamp.NONE, 0, Command.Action.Stop).build());\n                }\n            } else if (entry != null && entry.value() instanceof byte[] bytes) {"
 
 # Objects that change their component
 

@@ -13,7 +13,7 @@ final class PeerProbeScheduler implements AutoCloseable {
     private final PeriodicTaskRunner timer;
     private final Runnable roundEnded;
     private final PeerProber prober = new PeerProber();
-    private volatile ProbePeers peers = new ProbePeers(List.of());
+    private volatile ProbePeers peers = new ProbePeers(List.of(), false);
     private volatile List<NetworkReport.Connection> results = List.of();
     private boolean started;
 
@@ -27,7 +27,7 @@ final class PeerProbeScheduler implements AutoCloseable {
         if (newest.equals(peers.peers())) {
             return;
         }
-        peers = new ProbePeers(newest);
+        peers = new ProbePeers(newest, false);
         timer.execute(this::round);
         if (!started) {
             started = true;

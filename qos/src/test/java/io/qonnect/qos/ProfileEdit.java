@@ -15,7 +15,10 @@ public final class ProfileEdit {
     private ProfileEdit() {}
 
     public static ClusterProfile fact(ClusterProfile p, Metric metric, double value) {
-        return fact(p, metric, new Fact(value, metric.unit(), FactState.Fresh, "declared", null, null));
+        return fact(
+                p,
+                metric,
+                Fact.builder(value, metric.unit(), FactState.Fresh, "declared").build());
     }
 
     public static ClusterProfile fact(ClusterProfile p, Metric metric, Fact fact) {
@@ -34,7 +37,12 @@ public final class ProfileEdit {
     }
 
     public static ClusterProfile stale(ClusterProfile p, Metric metric) {
-        return fact(p, metric, new Fact(0.0, metric.unit(), FactState.Stale, "measured", null, "no reading for 60 s"));
+        return fact(
+                p,
+                metric,
+                Fact.builder(0.0, metric.unit(), FactState.Stale, "measured")
+                        .problem("no reading for 60 s")
+                        .build());
     }
 
     public static ClusterProfile registered(ClusterProfile p, boolean registered) {
@@ -66,19 +74,19 @@ public final class ProfileEdit {
             @Nullable String notReady,
             Map<String, Fact> facts,
             Capacity capacity) {
-        return new ClusterProfile(
-                name,
-                registered,
-                tier,
-                p.region(),
-                p.gatewayAddress(),
-                p.labels(),
-                cordoned,
-                notReady == null,
-                notReady,
-                facts,
-                capacity,
-                p.incarnation(),
-                p.sequence());
+        return ClusterProfile.builder(name)
+                .registered(registered)
+                .tier(tier)
+                .region(p.region())
+                .gatewayAddress(p.gatewayAddress())
+                .labels(p.labels())
+                .cordoned(cordoned)
+                .ready(notReady == null)
+                .notReadyReason(notReady)
+                .facts(facts)
+                .capacity(capacity)
+                .incarnation(p.incarnation())
+                .sequence(p.sequence())
+                .build();
     }
 }

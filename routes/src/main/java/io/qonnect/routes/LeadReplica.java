@@ -194,7 +194,7 @@ public final class LeadReplica implements AutoCloseable {
      */
     private void sendReadyEvent() {
         String name = config.settings().name();
-        outbox.event(new Event(
+        outbox.event(Event.of(
                 Instant.now(),
                 Event.Severity.Normal,
                 EventReasons.REPLICA_READY,

@@ -267,7 +267,10 @@ public final class ApplicationReader {
                         cooldown,
                         null,
                         ClaimPolicyReader.read(at, checks),
-                        true)
+                        true,
+                        List.of(),
+                        Map.of(),
+                        null)
                 .withRollout(new RolloutReader(checks).read(at).orElse(null));
         new SpreadCheck(checks, drafts, spec).check(at);
         new DataCheck(checks, drafts, spec).check();
@@ -305,24 +308,25 @@ public final class ApplicationReader {
             ClusterAffinity affinity = draft.affinity().orElse(placement);
             requirementCheck.check(draft.manifests(), affinity);
             var dependencies = connectivity.edges(draft);
-            components.add(new ComponentSpec(
+            components.add(ComponentSpec.builder(
                             draft.name().orElse(""),
-                            draft.tiers(),
                             draft.replicas(),
-                            draft.requested().replica(),
-                            draft.requested().largestPod(),
-                            draft.requested().once(),
-                            affinity,
-                            dependencies,
-                            manifests(draft, key),
-                            draft.startDeadline().orElse(startDeadline),
-                            draft.adopt().orElse(adopt))
-                    .withIgnoreDifferences(new IgnoredFieldsReader(checks, draft, fencing == Fencing.Strict).read())
-                    .withServiceLevel(draft.serviceLevel().orElse(null))
-                    .withSpread(draft.spread().orElse(null))
-                    .withData(draft.data().orElse(null))
-                    .withForeignServices(connectivity.foreignServices(draft))
-                    .withAddresses(connectivity.addresses(draft)));
+                            draft.requested().replica())
+                    .tiers(draft.tiers())
+                    .largestPod(draft.requested().largestPod())
+                    .requestOnce(draft.requested().once())
+                    .affinity(affinity)
+                    .connectivity(dependencies)
+                    .manifests(manifests(draft, key))
+                    .startDeadlineSeconds(draft.startDeadline().orElse(startDeadline))
+                    .adopt(draft.adopt().orElse(adopt))
+                    .ignoreDifferences(new IgnoredFieldsReader(checks, draft, fencing == Fencing.Strict).read())
+                    .serviceLevel(draft.serviceLevel().orElse(null))
+                    .spread(draft.spread().orElse(null))
+                    .data(draft.data().orElse(null))
+                    .foreignServices(connectivity.foreignServices(draft))
+                    .addresses(connectivity.addresses(draft))
+                    .build());
         }
         return SharedObjectFinder.resolve(new EntryReader(checks).split(drafts, components));
     }

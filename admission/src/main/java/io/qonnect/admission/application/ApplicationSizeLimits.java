@@ -88,15 +88,13 @@ public final class ApplicationSizeLimits {
     }
 
     private static Problem tooLarge(String path, String found, int max) {
-        return new Problem(ErrorCodes.TOO_LARGE, path, 0, 0, found, "at most " + max + " are taken", "Make it smaller");
+        return Problem.atPath(ErrorCodes.TOO_LARGE, path, found, "at most " + max + " are taken", "Make it smaller");
     }
 
     private static Problem tooMany(String found, int max) {
-        return new Problem(
+        return Problem.atPath(
                 ErrorCodes.TOO_LARGE,
                 "spec.components",
-                0,
-                0,
                 found,
                 "at most " + max + " are taken",
                 "Make several applications of it");

@@ -233,7 +233,7 @@ final class ConnectivityReader {
         services.forEach((name, ports) -> ports.stream()
                 .filter(p -> port.isEmpty() || port.getAsInt() == p)
                 .filter(p -> service.isEmpty() || service.get().equals(name))
-                .forEach(p -> fitting.add(new Dependency(target, name, p))));
+                .forEach(p -> fitting.add(new Dependency(target, name, p, null, null))));
         return fitting;
     }
 

@@ -89,7 +89,7 @@ final class EntryReader {
         }
         checkName(at, component.name(), drafts);
         checkPlaceholders(at, component);
-        ClusterAffinity affinity = new ClusterAffinity(cluster.stream().toList(), Map.of(), List.of());
+        ClusterAffinity affinity = ClusterAffinity.of(cluster.stream().toList(), Map.of(), List.of());
         return Optional.of(
                 EntrySplitter.of(component, new EntrySpec(policy.get(), component.name(), overlap), affinity));
     }

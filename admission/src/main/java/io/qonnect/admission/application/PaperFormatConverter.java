@@ -206,7 +206,7 @@ public final class PaperFormatConverter {
         }
         notes.addAll(addresses);
         notes.add("metadata.qos became qos.weights; pricing is called cost");
-        return new FormatConversion(API_VERSION, notes);
+        return new FormatConversion(API_VERSION, notes, List.of());
     }
 
     private static String names(Set<Tier> tiers) {

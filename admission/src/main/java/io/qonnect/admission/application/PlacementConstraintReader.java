@@ -62,7 +62,7 @@ final class PlacementConstraintReader {
         checks.fields(at, List.of("clusterNames", "labelSelector", "exclude"), List.of("fieldSelector"));
         Optional<LocatedValue> selector = at.field("labelSelector").filter(checks::isObject);
         selector.ifPresent(s -> checks.fields(s, List.of("matchLabels"), List.of("matchExpressions")));
-        return new ClusterAffinity(
+        return ClusterAffinity.of(
                 names(at, "clusterNames"),
                 selector.flatMap(s -> s.field("matchLabels")).map(checks::texts).orElse(Map.of()),
                 names(at, "exclude"));

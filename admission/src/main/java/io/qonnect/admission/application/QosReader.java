@@ -37,7 +37,8 @@ final class QosReader {
             normalised(Map.of(Objective.energy, 1.0, Objective.cost, 1.0, Objective.performance, 1.0)),
             RankingAlgorithm.Borda,
             List.of(),
-            UnknownValuePolicy.Penalize);
+            UnknownValuePolicy.Penalize,
+            List.of());
 
     private static final Map<String, UnknownValuePolicy> WHEN_UNKNOWN = byName(UnknownValuePolicy.values(), "");
     private static final Map<String, Constraint.Op> OPS = byName(Constraint.Op.values(), "UNKNOWN");

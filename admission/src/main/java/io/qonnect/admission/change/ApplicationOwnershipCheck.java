@@ -25,11 +25,8 @@ public final class ApplicationOwnershipCheck {
             return Optional.empty();
         }
         return Optional.of(
-                new Problem(
+                Problem.ofDocument(
                         ErrorCodes.APPLICATION_OWNED,
-                        "",
-                        0,
-                        0,
                         "would change " + application + ", which belongs to its Application resource in " + owner,
                         "an application has one writer",
                         writer.owner() == null

@@ -132,15 +132,16 @@ public final class ChangeAdmission {
         }
         if (request.kind() == ChangeRequest.Kind.Release && current.isPresent()) {
             Wish kept = current.get().wish().get();
-            return new Wish(key, offset, kept.hash(), kept.deleted(), kept.spec()).withWithinQuota(kept.withinQuota());
+            return Wish.builder(key, offset, kept.hash())
+                    .deleted(kept.deleted())
+                    .spec(kept.spec())
+                    .withinQuota(kept.withinQuota())
+                    .build();
         }
-        return new Wish(
-                        key,
-                        offset,
-                        ApplicationSpecHasher.DELETED,
-                        true,
-                        null,
-                        request.kind() == ChangeRequest.Kind.Orphan)
+        return Wish.builder(key, offset, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .orphan(request.kind() == ChangeRequest.Kind.Orphan)
+                .build()
                 .ownedBy(request.headers().owner());
     }
 

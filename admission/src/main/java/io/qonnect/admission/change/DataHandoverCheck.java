@@ -59,11 +59,9 @@ final class DataHandoverCheck {
     }
 
     private static Problem problem(String object, String giver, String taker) {
-        return new Problem(
+        return Problem.atPath(
                 ErrorCodes.CANNOT_MOVE_DATA,
                 "component " + taker,
-                0,
-                0,
                 "would get " + ObjectIds.kind(object) + " " + SafeText.plain(ObjectIds.name(object)) + " from " + giver,
                 "no claim or workload passes from a component that has data in the version in force",
                 "Take two versions, and wait until each serves: remove data from " + giver

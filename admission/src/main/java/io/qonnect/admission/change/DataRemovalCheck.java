@@ -35,11 +35,9 @@ final class DataRemovalCheck {
     }
 
     private static Problem problem(String component) {
-        return new Problem(
+        return Problem.atPath(
                 ErrorCodes.CANNOT_MOVE_DATA,
                 "component " + component,
-                0,
-                0,
                 "loses data, and also a cluster to which its data may have moved, so it could start on old or empty claims",
                 "a version that removes data allows every cluster that the version in force allows by name",
                 "Keep data in this version, and remove it once the data has arrived. To give the data up, remove data first, and change the clusters in the next version");

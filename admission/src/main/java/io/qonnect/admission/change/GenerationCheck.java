@@ -31,20 +31,15 @@ public final class GenerationCheck {
             return Optional.empty();
         }
         if (!expected.isValid()) {
-            return Optional.of(new Problem(
+            return Optional.of(Problem.atPath(
                     ErrorCodes.VALUE,
                     ChangeHeaders.EXPECTED_GENERATION,
-                    0,
-                    0,
                     "is " + SafeText.quoted(expected.text()),
                     "the header must be a generation, none or any",
                     "Write the generation that the record replaces, or leave the header out"));
         }
-        return Optional.of(new Problem(
+        return Optional.of(Problem.ofDocument(
                 ErrorCodes.GENERATION_CONFLICT,
-                "",
-                0,
-                0,
                 expected.conflict(application, generation, exists),
                 "a change must not replace a version that its author has not seen",
                 "Look at what is in force, and make the change again"));

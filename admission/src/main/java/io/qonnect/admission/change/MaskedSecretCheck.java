@@ -31,11 +31,9 @@ final class MaskedSecretCheck {
                                 && old.field().equals(mask.field())))
                 .map(SecretValue::secret)
                 .distinct()
-                .map(secret -> new Problem(
+                .map(secret -> Problem.atPath(
                         ErrorCodes.MASKED_SECRET,
                         "Secret " + SafeText.quoted(secret),
-                        0,
-                        0,
                         "has " + SecretValue.MASK + " as a value",
                         "that mask only stands for a hidden value",
                         "Write the real value"))

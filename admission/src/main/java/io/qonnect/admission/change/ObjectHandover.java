@@ -126,11 +126,9 @@ final class ObjectHandover {
     }
 
     private void refuse(String object, AppKey holder, String fix) {
-        Problem problem = new Problem(
+        Problem problem = Problem.atPath(
                 ErrorCodes.OBJECT_OWNED,
                 "spec.components",
-                0,
-                0,
                 "has " + ObjectIds.kind(object) + " " + holder.namespace() + "/" + ObjectIds.name(object)
                         + ", which application " + holder + " owns",
                 "no object may belong to two applications",
@@ -170,7 +168,10 @@ final class ObjectHandover {
         // The deletion of an emptied giver orphans, because a lead that knows no transfers would delete the objects.
         Wish next = remains.build()
                 .map(rest -> new Application(key, rest).wish(taker.generation()))
-                .orElseGet(() -> new Wish(key, taker.generation(), ApplicationSpecHasher.DELETED, true, null, true));
+                .orElseGet(() -> Wish.builder(key, taker.generation(), ApplicationSpecHasher.DELETED)
+                        .deleted(true)
+                        .orphan(true)
+                        .build());
         String author = taker.author() == null ? name : taker.author() + " via " + name;
         givers.put(
                 key.name(),

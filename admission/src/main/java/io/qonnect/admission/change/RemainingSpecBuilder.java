@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Dependency;
@@ -66,7 +65,7 @@ final class RemainingSpecBuilder {
                 .filter(manifest -> given.contains(ObjectIds.of(manifest)))
                 .toList();
         List<ComponentSpec> all = new ArrayList<>(rest);
-        all.add(new ComponentSpec("", List.of(), 0, Resources.ZERO, ClusterAffinity.ANY, List.of(), objects));
+        all.add(ComponentSpec.builder("", 0, Resources.ZERO).manifests(objects).build());
         ClaimUsage claims = new ClaimUsage(before.withComponents(all));
         Map<String, String> used = new TreeMap<>();
         for (ComponentSpec component : SharedObjectFinder.resolve(all).subList(0, rest.size())) {
@@ -121,28 +120,26 @@ final class RemainingSpecBuilder {
         List<CrossAppServiceRef> foreign = new ArrayList<>(component.foreignServices());
         leaves.getOrDefault(true, List.of())
                 .forEach(call -> foreign.add(new CrossAppServiceRef(taker, call.service())));
-        return new ComponentSpec(
-                        component.name(),
-                        component.tiers(),
-                        sized.replicas(),
-                        sized.request(),
-                        sized.largestPod(),
-                        sized.requestOnce(),
-                        component.affinity(),
-                        leaves.getOrDefault(false, List.of()),
-                        manifests,
-                        component.startDeadlineSeconds(),
-                        component.adopt())
-                .withForeignServices(foreign)
-                .withAddresses(component.addresses())
-                .withEntry(entry(component))
-                .withServiceLevel(component.serviceLevel())
-                .withMovedTo(component.movedTo())
-                .withSpread(component.spread())
-                .withData(component.data())
-                .withIgnoreDifferences(component.ignoreDifferences().stream()
+        return ComponentSpec.builder(component.name(), sized.replicas(), sized.request())
+                .tiers(component.tiers())
+                .largestPod(sized.largestPod())
+                .requestOnce(sized.requestOnce())
+                .affinity(component.affinity())
+                .connectivity(leaves.getOrDefault(false, List.of()))
+                .manifests(manifests)
+                .startDeadlineSeconds(component.startDeadlineSeconds())
+                .adopt(component.adopt())
+                .foreignServices(foreign)
+                .addresses(component.addresses())
+                .entry(entry(component))
+                .serviceLevel(component.serviceLevel())
+                .movedTo(component.movedTo())
+                .spread(component.spread())
+                .data(component.data())
+                .ignoreDifferences(component.ignoreDifferences().stream()
                         .filter(fields -> mayMatch(fields, component))
-                        .toList());
+                        .toList())
+                .build();
     }
 
     /**

@@ -78,11 +78,9 @@ final class SpreadHandoverCheck {
                 ? "Publish this version without the new spread and wait until it serves, then add spread"
                 : "Take three versions, and wait until each serves: remove spread from "
                         + String.join(" and ", spreadNow) + ", pass the object on, and add spread again";
-        return new Problem(
+        return Problem.atPath(
                 ErrorCodes.CANNOT_BE_SPREAD,
                 "component " + taker,
-                0,
-                0,
                 "would get " + ObjectIds.kind(object) + " " + SafeText.plain(ObjectIds.name(object)) + " from " + giver,
                 "no workload, Service or claim passes from or to a component that has spread in this version or in the one in force",
                 steps + ". Or leave the object in " + giver

@@ -52,7 +52,9 @@ public final class DeadLetterFactory {
                 key == null ? null : keyText(key),
                 bytes.length,
                 Sha256.hex(bytes),
-                Base64.getEncoder().encodeToString(includedBytes));
+                Base64.getEncoder().encodeToString(includedBytes),
+                null,
+                null);
     }
 
     private static String keyText(byte[] key) {

@@ -267,7 +267,7 @@ final class DocumentTreeBuilder {
 
     /** Records a problem at the current path. */
     void add(String code, int line, int column, String found, String allowed, String fix) {
-        problems.add(new Problem(code, path(), line, column, found, allowed, fix));
+        problems.add(new Problem(code, path(), line, column, found, allowed, fix, null));
     }
 
     private void stop(String code, int line, int column, String found, String allowed, String fix) {

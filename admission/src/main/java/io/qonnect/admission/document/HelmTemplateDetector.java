@@ -33,7 +33,8 @@ final class HelmTemplateDetector {
                         "is a template of Helm, as "
                                 + (SecretDetector.mayBeIn(text) ? "{{" : SafeText.plain(action.group(), 40)) + " shows",
                         "manifests are what Helm makes of it",
-                        "Publish what `helm template` prints for its chart"));
+                        "Publish what `helm template` prints for its chart",
+                        null));
             }
         }
         return Optional.empty();

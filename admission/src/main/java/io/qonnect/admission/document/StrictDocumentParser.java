@@ -147,6 +147,6 @@ public final class StrictDocumentParser {
     }
 
     private static Problem document(String code, String found, String allowed, String fix) {
-        return new Problem(code, "", 0, 0, found, allowed, fix);
+        return Problem.ofDocument(code, found, allowed, fix);
     }
 }

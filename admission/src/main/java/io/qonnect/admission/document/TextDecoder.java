@@ -46,7 +46,8 @@ final class TextDecoder {
                     column,
                     nul >= 0 ? "holds a NUL byte" : "holds bytes that are not " + charset,
                     "it must be UTF-8 text without NUL",
-                    "Save it as UTF-8"));
+                    "Save it as UTF-8",
+                    null));
             return Optional.empty();
         }
         String joined = text.indexOf(MARK) < 0 ? text : text.replace("\n" + MARK, "\n");

@@ -39,7 +39,7 @@ final class YamlSyntaxErrorExplainer {
             found = "the line is a code fence of Markdown";
             fix = "Remove the lines with ```";
         }
-        return new Problem(ErrorCodes.YAML_SYNTAX, "", line, column, "is not YAML here: " + found, ALLOWED, fix);
+        return new Problem(ErrorCodes.YAML_SYNTAX, "", line, column, "is not YAML here: " + found, ALLOWED, fix, null);
     }
 
     /** Returns the part of a parser's message that is known to contain no input text. */
@@ -61,7 +61,8 @@ final class YamlSyntaxErrorExplainer {
                 before.length() - before.lastIndexOf('\n'),
                 String.format("is not YAML here: it has the control character U+%04X", codePoint),
                 ALLOWED,
-                escape(codePoint));
+                escape(codePoint),
+                null);
     }
 
     /** Returns the suggested fix for a character that must be removed or escaped. */

@@ -49,11 +49,8 @@ public final class SealedValueCheck {
     }
 
     public static Problem tooMany(int count) {
-        return new Problem(
+        return Problem.ofDocument(
                 ErrorCodes.TOO_LARGE,
-                "",
-                0,
-                0,
                 "has " + count + " values of Secrets",
                 "at most " + MAX_VALUES + " are sealed",
                 "Make several applications of it");

@@ -47,11 +47,8 @@ public final class DocumentOpener {
         List<Problem> unfit = StrictDocumentParser.read(Json.bytes(SecretSealer.secrets(clear)))
                 .problems();
         if (!unfit.isEmpty()) {
-            return ReadResult.refused(List.of(new Problem(
+            return ReadResult.refused(List.of(Problem.ofDocument(
                     unfit.get(0).code(),
-                    "",
-                    0,
-                    0,
                     "has a sealed value with content that no document may have",
                     "the limits of a document also hold for what is sealed",
                     "Seal the value with `qonnect seal`")));

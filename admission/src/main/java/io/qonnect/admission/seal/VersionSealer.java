@@ -46,11 +46,9 @@ public final class VersionSealer {
         try {
             return ReadResult.ok(new Application(application.key(), SealedSpecs.edit(application.spec(), editor)));
         } catch (SealException e) {
-            return ReadResult.refused(List.of(new Problem(
+            return ReadResult.refused(List.of(Problem.atPath(
                     ErrorCodes.SEALED_KEY,
                     "a value",
-                    0,
-                    0,
                     String.valueOf(e.getMessage()),
                     "Streams needs every key that the federation has used",
                     "Restore its key file")));
@@ -61,11 +59,8 @@ public final class VersionSealer {
         int bytes = Json.bytes(sealed.wish(0)).length;
         return bytes <= ApplicationSizeLimits.MAX_WISH_BYTES
                 ? ReadResult.ok(sealed)
-                : ReadResult.refused(List.of(new Problem(
+                : ReadResult.refused(List.of(Problem.ofDocument(
                         ErrorCodes.TOO_LARGE,
-                        "",
-                        0,
-                        0,
                         "is " + bytes + " bytes long with sealed values",
                         "at most " + ApplicationSizeLimits.MAX_WISH_BYTES
                                 + " are taken, and sealing adds a third to each value",

@@ -79,11 +79,9 @@ public final class QuotaCheck {
     }
 
     private Problem problem(QuotaResource resource) {
-        return new Problem(
+        return Problem.atPath(
                 ErrorCodes.TENANT_QUOTA,
                 "spec.components",
-                0,
-                0,
                 "brings the tenant " + tenant.namespace() + " to " + resource.phrase(resource.amount(after)),
                 "its quota is " + resource.text(resource.limit(tenant).orElseThrow()),
                 largestShare(resource) + "Request less, or ask an operator for more");

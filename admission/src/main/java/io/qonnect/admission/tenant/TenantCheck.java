@@ -33,11 +33,9 @@ public final class TenantCheck {
         return spec.components().stream()
                 .filter(component -> !tenant.clusters().isEmpty()
                         && limit.clustersFor(component.affinity()).isEmpty())
-                .map(component -> new Problem(
+                .map(component -> Problem.atPath(
                         ErrorCodes.TENANT_CLUSTER,
                         "component " + component.name(),
-                        0,
-                        0,
                         "is limited to "
                                 + String.join(
                                         ", ", component.affinity().asWritten().clusterNames()),
@@ -84,17 +82,16 @@ public final class TenantCheck {
 
     private static TenantViolation withoutSiteList(Tenant tenant, ComponentSpec component) {
         return new TenantViolation(
-                new Problem(
+                Problem.atPath(
                         ErrorCodes.TENANT_QUOTA,
                         "component " + component.name(),
-                        0,
-                        0,
                         "has clusters: All and names no clusters, so it grows with every site that joins",
                         "the tenant " + tenant.namespace() + " has a quota",
                         "List the sites under placement.clusterAffinity.clusterNames, or ask an operator to run `qonnect set tenant "
                                 + tenant.declaredName() + " --clusters NAMES`"),
-                new TenantViolation.Use(WITHOUT_SITE_LIST, Spread.ALL),
-                true);
+                new TenantViolation.Use(WITHOUT_SITE_LIST, Spread.ALL, ""),
+                true,
+                1);
     }
 
     private static List<TenantViolation> withoutRequest(
@@ -106,15 +103,13 @@ public final class TenantCheck {
         boolean whole = without.size() == workloads.size();
         return without.stream()
                 .map(workload -> new TenantViolation(
-                        new Problem(
+                        Problem.atPath(
                                 ErrorCodes.TENANT_QUOTA,
                                 whole ? "component " + component.name() : title(workload),
-                                0,
-                                0,
                                 "requests no " + what,
                                 "the tenant " + tenant.namespace() + " has a quota of " + what,
                                 "Write resources.requests"),
-                        new TenantViolation.Use(WITHOUT_REQUEST, resource.field()),
+                        new TenantViolation.Use(WITHOUT_REQUEST, resource.field(), ""),
                         whole && component.request().pods() > 0,
                         Math.max(1, workload.allPods())))
                 .toList();
@@ -122,18 +117,17 @@ public final class TenantCheck {
 
     private static TenantViolation withoutMaximum(Tenant tenant, ObjectDemand workload) {
         return new TenantViolation(
-                new Problem(
+                Problem.atPath(
                         ErrorCodes.TENANT_QUOTA,
                         title(workload),
-                        0,
-                        0,
                         "lets Knative start any number of pods",
                         "the tenant " + tenant.namespace() + " has a quota",
                         workload.kind().equals("Integration") || workload.kind().equals("Pipe")
                                 ? "Write maxScale in the trait knative-service"
                                 : "Give its template the annotation autoscaling.knative.dev/max-scale"),
-                new TenantViolation.Use(WITHOUT_MAXIMUM, "knative"),
-                false);
+                new TenantViolation.Use(WITHOUT_MAXIMUM, "knative", ""),
+                false,
+                1);
     }
 
     static String title(ObjectDemand object) {

@@ -64,11 +64,9 @@ final class TenantObjectCheck {
         boolean isHost = need.rule().equals(Need.HOSTS);
         String title =
                 object.path("kind").asText() + " " + object.at("/metadata/name").asText();
-        Problem problem = new Problem(
+        Problem problem = Problem.atPath(
                 isHost ? ErrorCodes.TENANT_HOST : ErrorCodes.TENANT_OBJECT,
                 SafeText.plain(title, 200),
-                0,
-                0,
                 need.found(),
                 isHost ? allowedHosts(need.name()) : reason(need),
                 isHost ? hostFix(need.name()) : fix(need));
@@ -77,7 +75,8 @@ final class TenantObjectCheck {
         return new TenantViolation(
                 problem,
                 new TenantViolation.Use(need.rule(), need.name(), need.value()),
-                need.refusedByEveryRelease() && !passedAsOwnHost);
+                need.refusedByEveryRelease() && !passedAsOwnHost,
+                1);
     }
 
     private String allowedHosts(String host) {

@@ -22,11 +22,9 @@ public final class TenantOwnershipCheck {
                 .map(Tenant::owner)
                 .filter(owner -> !owner.equals(writer.owner()) && !writer.takeOver())
                 .map(
-                        owner -> new Problem(
+                        owner -> Problem.atPath(
                                 ErrorCodes.TENANT_OWNED,
                                 "tenant " + name,
-                                0,
-                                0,
                                 "belongs to its Tenant resource in " + owner,
                                 "a tenant has one writer",
                                 writer.owner() == null

@@ -11,10 +11,6 @@ import io.qonnect.kb.problem.Problem;
  * @param amount how many uses this place counts for, such as its number of pods
  */
 public record TenantViolation(Problem problem, Use use, boolean refusedByEveryRelease, long amount) {
-    /** Creates a violation that counts as one use. */
-    public TenantViolation(Problem problem, Use use, boolean refusedByEveryRelease) {
-        this(problem, use, refusedByEveryRelease, 1);
-    }
 
     /** Returns the object and what it uses, as a sentence without its full stop. */
     public String summary() {
@@ -30,9 +26,5 @@ public record TenantViolation(Problem problem, Use use, boolean refusedByEveryRe
      * @param name the entry that this list would need, such as {@code high}
      * @param value what else decides how far the use reaches, such as an annotation's value; empty = nothing
      */
-    public record Use(String rule, String name, String value) {
-        public Use(String rule, String name) {
-            this(rule, name, "");
-        }
-    }
+    public record Use(String rule, String name, String value) {}
 }

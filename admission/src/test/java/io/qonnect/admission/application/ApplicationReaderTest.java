@@ -9,7 +9,6 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Constraint;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Fencing;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
@@ -18,6 +17,7 @@ import io.qonnect.kb.application.UnknownValuePolicy;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
@@ -43,11 +43,11 @@ class ApplicationReaderTest {
     void readsTiersReplicasAndAffinity() {
         assertThat(web().tiers()).containsExactly(Tier.fog, Tier.cloud);
         assertThat(web().replicas()).isEqualTo(2);
-        assertThat(web().affinity()).isEqualTo(new ClusterAffinity(List.of(), Map.of(), List.of("cloud-9")));
+        assertThat(web().affinity()).isEqualTo(ClusterAffinity.of(List.of(), Map.of(), List.of("cloud-9")));
         assertThat(store().tiers()).isEmpty();
         assertThat(store().replicas()).isEqualTo(3);
         assertThat(store().affinity())
-                .isEqualTo(new ClusterAffinity(List.of("edge-1", "edge-2"), Map.of("zone", "b"), List.of("edge-2")));
+                .isEqualTo(ClusterAffinity.of(List.of("edge-1", "edge-2"), Map.of("zone", "b"), List.of("edge-2")));
     }
 
     @Test
@@ -196,7 +196,7 @@ class ApplicationReaderTest {
 
     @Test
     void findsTheServiceOfAnEdge() {
-        assertThat(web().connectivity()).containsExactly(new Dependency("store", "store", 6379));
+        assertThat(web().connectivity()).containsExactly(TestRecords.dependency("store", "store", 6379));
     }
 
     @Test
@@ -208,8 +208,8 @@ class ApplicationReaderTest {
         assertThat(qos.whenUnknown()).isEqualTo(UnknownValuePolicy.Exclude);
         assertThat(qos.constraints())
                 .containsExactly(
-                        new Constraint("power.node", Constraint.Op.lte, 3, "0.003 kWh/h"),
-                        new Constraint("memory.allocatable", Constraint.Op.gte, 4096 * MI, "4Gi"));
+                        new Constraint("power.node", Constraint.Op.lte, 3, "0.003 kWh/h", false, null),
+                        new Constraint("memory.allocatable", Constraint.Op.gte, 4096 * MI, "4Gi", false, null));
         assertThat(shop.spec().tolerationSeconds()).isEqualTo(30);
         assertThat(shop.spec().minImprovementPercent()).isEqualTo(7.5);
         assertThat(shop.spec().cooldownSeconds()).isEqualTo(600);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
 import java.io.IOException;
@@ -72,7 +72,7 @@ class IntegrationTest {
 
         assertThat(spec.component("route").orElseThrow().totalRequest()).isEqualTo(new Resources(250, 64L << 20, 0, 1));
         assertThat(spec.component("web").orElseThrow().connectivity())
-                .containsExactly(new Dependency("route", "route", 8080));
+                .containsExactly(TestRecords.dependency("route", "route", 8080));
     }
 
     @ParameterizedTest
@@ -108,7 +108,7 @@ class IntegrationTest {
         assertThat(spec.component("route").orElseThrow().totalRequest())
                 .isEqualTo(new Resources(250, 128L << 20, 0, 1));
         assertThat(spec.component("web").orElseThrow().connectivity())
-                .containsExactly(new Dependency("route", "route", 8080));
+                .containsExactly(TestRecords.dependency("route", "route", 8080));
     }
 
     @ParameterizedTest
@@ -117,7 +117,7 @@ class IntegrationTest {
             value = {"'' | 80", "'traits: {container: {servicePort: 8080}}' | 8080"})
     void isConsumedAtTheServiceThatItsOperatorMakes(String spec, int port) {
         assertThat(read(spec).component("web").orElseThrow().connectivity())
-                .containsExactly(new Dependency("route", "route", port));
+                .containsExactly(TestRecords.dependency("route", "route", port));
     }
 
     /**
@@ -145,7 +145,7 @@ class IntegrationTest {
                 """.formatted(edge));
         ApplicationSpec spec = ApplicationReader.read(text).orElseThrow().spec();
         assertThat(spec.component("web").orElseThrow().connectivity())
-                .containsExactly(new Dependency("store", service, port));
+                .containsExactly(TestRecords.dependency("store", service, port));
     }
 
     @ParameterizedTest
@@ -171,7 +171,7 @@ class IntegrationTest {
                 .orElseThrow()
                 .spec();
         assertThat(spec.component("meter").orElseThrow().connectivity())
-                .containsExactly(new Dependency("store", "store", 8080));
+                .containsExactly(TestRecords.dependency("store", "store", 8080));
     }
 
     @ParameterizedTest

@@ -9,10 +9,10 @@ import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.FormatConversion;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
@@ -39,9 +39,9 @@ class PaperFormatConverterTest {
                         tuple("fog", List.of(Tier.fog)),
                         tuple("edge", List.of(Tier.edge)));
         assertThat(application.spec().component("cloud").orElseThrow().connectivity())
-                .containsExactly(new Dependency("fog", "details", 9080));
+                .containsExactly(TestRecords.dependency("fog", "details", 9080));
         assertThat(application.spec().component("fog").orElseThrow().connectivity())
-                .containsExactly(new Dependency("edge", "ratings", 9080));
+                .containsExactly(TestRecords.dependency("edge", "ratings", 9080));
         assertThat(application.spec().qos().weight(Objective.energy)).isEqualTo(1);
     }
 
@@ -110,7 +110,7 @@ class PaperFormatConverterTest {
                         .components()
                         .get(0)
                         .connectivity())
-                .containsExactly(new Dependency("fog", "s", 80));
+                .containsExactly(TestRecords.dependency("fog", "s", 80));
     }
 
     @Test

@@ -36,8 +36,9 @@ class DataRemovalCheckTest {
                         ChangeRequest.publishing(version("", after), ChangeHeaders.NONE),
                         NamespaceState.of(Stream.of(
                                 version("data: {store: keys}, ", before).wish(1))),
-                        Optional.of(new Tenant(
-                                "shop", 1, false, List.of(tenantClusters), List.of(), List.of(), Tenant.Quota.NONE)),
+                        Optional.of(Tenant.builder("shop", 1)
+                                .clusters(List.of(tenantClusters))
+                                .build()),
                         2,
                         null)
                 .problems();

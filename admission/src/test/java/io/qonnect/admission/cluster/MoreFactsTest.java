@@ -57,6 +57,6 @@ class MoreFactsTest {
     }
 
     private static Fact fact(double value, String unit) {
-        return new Fact(value, unit, FactState.Fresh, "declared", null, null);
+        return Fact.builder(value, unit, FactState.Fresh, "declared").build();
     }
 }

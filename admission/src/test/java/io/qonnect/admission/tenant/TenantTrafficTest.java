@@ -80,11 +80,11 @@ class TenantTrafficTest {
     @Test
     void countsTheNameThatARedirectFromWwwTakes() {
         Tenant onlyWww =
-                new Tenant("shop", 1, false, List.of(), List.of("www.example.org"), List.of(), Tenant.Quota.NONE);
+                Tenant.builder("shop", 1).hosts(List.of("www.example.org")).build();
 
         assertThat(ShopTenant.violations(onlyWww, ingress("NGINX/from-to-www-redirect: 'true'", "www.example.org")))
                 .extracting(TenantViolation::use)
-                .containsExactly(new TenantViolation.Use("hosts", "example.org"));
+                .containsExactly(new TenantViolation.Use("hosts", "example.org", ""));
     }
 
     @ParameterizedTest

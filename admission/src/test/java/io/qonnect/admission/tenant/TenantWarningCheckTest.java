@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TenantWarningCheckTest {
     private static Tenant serving(String name, String host, boolean deleted) {
-        return new Tenant(name, 1, deleted, List.of(), List.of(host), List.of(), Tenant.Quota.NONE);
+        return Tenant.builder(name, 1).deleted(deleted).hosts(List.of(host)).build();
     }
 
     private static List<String> warnings(Tenant tenant, Tenant stored) {

@@ -39,6 +39,7 @@ final class CamelCrashLogParser {
         return Optional.of(new HealthIssue(
                 invalid ? ComponentReport.INVALID_SOURCE : "CrashLoopBackOff",
                 "Camel says: " + cause.substring(0, Math.min(cause.length(), MAX_LENGTH)),
-                invalid));
+                invalid,
+                false));
     }
 }

@@ -56,7 +56,7 @@ final class CamelStatusReader {
         if (failed) {
             return kit == null
                     ? StatusConditionReader.healthIssue(object, ref, true).and(missingKamelets(object))
-                    : new HealthIssue("BuildFailed", ref.text() + ": " + kit, true);
+                    : HealthIssue.lasting("BuildFailed", ref.text() + ": " + kit);
         }
         if (phase.isEmpty()) {
             return starting(
@@ -75,7 +75,7 @@ final class CamelStatusReader {
     }
 
     private static HealthIssue starting(String message) {
-        return new HealthIssue(ComponentReport.STARTING, message, false);
+        return HealthIssue.temporary(ComponentReport.STARTING, message);
     }
 
     /**

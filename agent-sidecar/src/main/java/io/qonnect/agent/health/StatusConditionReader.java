@@ -43,10 +43,11 @@ public final class StatusConditionReader {
                 return new HealthIssue(
                         condition.path("reason").asText("NotReady"),
                         ref.text() + ": " + condition.path("message").asText(type),
-                        failed);
+                        failed,
+                        false);
             }
         }
         String phase = object.path("status").path("phase").asText("Pending");
-        return new HealthIssue("NotReady", ref.text() + " is " + phase, failed);
+        return new HealthIssue("NotReady", ref.text() + " is " + phase, failed, false);
     }
 }

@@ -63,50 +63,6 @@ public record InventoryEntry(
                 : givenUp.stream().sorted().distinct().toList();
     }
 
-    /** Creates an inventory entry without details. */
-    public InventoryEntry(
-            Stamp stamp,
-            long generation,
-            Command.Action action,
-            List<ObjectRef> objects,
-            @Nullable Instant goneSince,
-            Map<String, CreatedJob> jobs,
-            Set<String> claimed,
-            List<ObjectRef> givenUp,
-            boolean orphaned,
-            boolean unproven) {
-        this(
-                stamp,
-                generation,
-                action,
-                objects,
-                goneSince,
-                jobs,
-                claimed,
-                givenUp,
-                orphaned,
-                unproven,
-                EntryDetails.NONE);
-    }
-
-    /** Creates an inventory entry for a component that has not given up ownership of any object. */
-    public InventoryEntry(
-            Stamp stamp,
-            long generation,
-            Command.Action action,
-            List<ObjectRef> objects,
-            @Nullable Instant goneSince,
-            Map<String, CreatedJob> jobs,
-            Set<String> claimed) {
-        this(stamp, generation, action, objects, goneSince, jobs, claimed, List.of(), false, false, EntryDetails.NONE);
-    }
-
-    /** Creates an inventory entry without Jobs and volume claims. */
-    public InventoryEntry(
-            Stamp stamp, long generation, Command.Action action, List<ObjectRef> objects, @Nullable Instant goneSince) {
-        this(stamp, generation, action, objects, goneSince, Map.of(), Set.of());
-    }
-
     /** Returns whether the object is a Job that this inventory entry records as already created. */
     public boolean hasCreatedJob(ObjectRef ref) {
         return ref.kind().equals("Job") && ref.group().equals("batch") && jobs.containsKey(ref.name());

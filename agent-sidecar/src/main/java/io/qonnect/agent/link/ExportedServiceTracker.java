@@ -173,18 +173,18 @@ public final class ExportedServiceTracker {
                 .sorted(Comparator.comparing(Endpoint::address))
                 .toList();
         if (pods.isEmpty() || service.ports().isEmpty()) {
-            return new ServiceEndpoints(pods, List.of());
+            return ServiceEndpoints.of(pods, List.of());
         }
         List<String> balancer = service.balancer();
         Stream<String> addresses = balancer != null
                 ? balancer.stream().flatMap(host -> resolved.getOrDefault(host, List.of()).stream())
                 : own.stream().flatMap(this::nodeAddresses);
-        return new ServiceEndpoints(
+        return ServiceEndpoints.of(
                 pods,
                 addresses
                         .distinct()
                         .sorted()
-                        .map(address -> service.translate(new Endpoint(address, service.ports())))
+                        .map(address -> service.translate(Endpoint.of(address, service.ports())))
                         .toList());
     }
 

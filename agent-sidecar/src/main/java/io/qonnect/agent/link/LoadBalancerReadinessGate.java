@@ -160,6 +160,6 @@ final class LoadBalancerReadinessGate {
                 .filter(object -> !LinkObjectKind.ENDPOINT_SLICE.isKindOf(object)
                         || !slices.containsKey(EndpointSliceFinder.service(object)))
                 .forEach(objects::add);
-        return new Links(links.application(), links.stamp(), links.routes(), objects, links.guests());
+        return new Links(links.application(), links.stamp(), links.routes(), objects, links.guests(), List.of());
     }
 }

@@ -209,6 +209,6 @@ public final class RunnerUpSwitch {
                 objects.addAll(0, runnerUp.objects());
             }
         }
-        return new Links(links.application(), links.stamp(), routes, objects, links.guests());
+        return new Links(links.application(), links.stamp(), routes, objects, links.guests(), List.of());
     }
 }

@@ -177,16 +177,13 @@ final class ComponentReportFactory {
         HealthIssue issue = verdict.issue();
         String reason = issue != null ? issue.reason() : outcome == null ? null : outcome.reason();
         String message = issue != null ? issue.message() : outcome == null ? null : outcome.message();
-        ComponentReport report = new ComponentReport(
-                key,
-                stamp,
-                generation,
-                verdict.condition(),
-                verdict.podsScheduled(),
-                verdict.ready(),
-                verdict.wanted(),
-                reason,
-                message);
+        ComponentReport report = ComponentReport.builder(key, stamp, generation, verdict.condition())
+                .podsScheduled(verdict.podsScheduled())
+                .readyReplicas(verdict.ready())
+                .wantedReplicas(verdict.wanted())
+                .reason(reason)
+                .message(message)
+                .build();
         return verdict.deadlinePaused() ? report.withDeadlinePaused() : report;
     }
 }

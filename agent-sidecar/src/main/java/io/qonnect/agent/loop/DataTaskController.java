@@ -76,8 +76,9 @@ final class DataTaskController {
     private DataTaskRunner.Progress work(ComponentKey key, @Nullable Command command, boolean stopped)
             throws ApiFailure {
         return command == null
-                ? DataTaskRunner.Progress.stored(
-                        loop.reconciler().dataOf(new Command(key, Stamp.NONE, 0, Command.Action.Stop, 0, List.of())))
+                ? DataTaskRunner.Progress.stored(loop.reconciler()
+                        .dataOf(Command.builder(key, Stamp.NONE, 0, Command.Action.Stop)
+                                .build()))
                 : new DataTaskRunner(
                                 loop.reconciler().dataOf(command),
                                 command,

@@ -52,7 +52,13 @@ final class NodeReportFactory {
     }
 
     static NodeReport gone(String name) {
-        return new NodeReport(name, false, false, false, Resources.ZERO, Resources.ZERO, Map.of(), Map.of());
+        return NodeReport.builder(name)
+                .present(false)
+                .ready(false)
+                .schedulable(false)
+                .allocatable(Resources.ZERO)
+                .requested(Resources.ZERO)
+                .build();
     }
 
     private static Map<String, String> labels(NodeView node) {

@@ -170,7 +170,7 @@ public final class BatchJobFinder {
             ObjectRef ref, @Nullable ObjectView seen, boolean suspended, boolean mayBeByHand) {
         CronJobView cronJob = seen == null ? null : seen.cronJob();
         if (cronJob == null) {
-            return new BatchJobStatus.Schedule(ref.name(), false, null, null);
+            return new BatchJobStatus.Schedule(ref.name(), false, null, null, false);
         }
         Stream<Instant> byName = jobs.keySet().stream()
                 .filter(job -> ref.name().equals(cronJobOf(job)))

@@ -16,9 +16,12 @@ public record HealthIssue(String reason, String message, boolean lasting, boolea
     /** Reasons with which the kubelet reports a failed image pull. */
     public static final Set<String> FAILED_PULL = Set.of("ErrImagePull", "ImagePullBackOff");
 
-    /** Creates an issue that describes a fault; {@code lasting} says whether the fault is permanent. */
-    public HealthIssue(String reason, String message, boolean lasting) {
-        this(reason, message, lasting, false);
+    public static HealthIssue lasting(String reason, String message) {
+        return new HealthIssue(reason, message, true, false);
+    }
+
+    public static HealthIssue temporary(String reason, String message) {
+        return new HealthIssue(reason, message, false, false);
     }
 
     /** Creates an issue that describes a normal wait rather than a fault. */

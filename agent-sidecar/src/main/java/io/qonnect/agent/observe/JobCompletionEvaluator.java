@@ -92,16 +92,13 @@ public final class JobCompletionEvaluator {
     }
 
     private static ComponentReport failed(ComponentReport report, HealthIssue failure) {
-        return new ComponentReport(
-                report.component(),
-                report.stamp(),
-                report.generation(),
-                CopyCondition.Failed,
-                report.podsScheduled(),
-                report.readyReplicas(),
-                report.wantedReplicas(),
-                failure.reason(),
-                failure.message());
+        return ComponentReport.builder(report.component(), report.stamp(), report.generation(), CopyCondition.Failed)
+                .podsScheduled(report.podsScheduled())
+                .readyReplicas(report.readyReplicas())
+                .wantedReplicas(report.wantedReplicas())
+                .reason(failure.reason())
+                .message(failure.message())
+                .build();
     }
 
     private static boolean isJob(ObjectRef ref) {

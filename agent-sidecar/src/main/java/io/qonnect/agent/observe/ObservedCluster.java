@@ -42,11 +42,6 @@ public final class ObservedCluster {
     private BiConsumer<String, String> onKind = (apiVersion, kind) -> {};
     private Duration minStability = DEFAULT_STABILITY;
 
-    /** Creates an empty state that uses the clock of this machine. */
-    public ObservedCluster() {
-        this(Clock.systemUTC());
-    }
-
     /**
      * Creates an empty state.
      *
@@ -122,9 +117,25 @@ public final class ObservedCluster {
     /** Restores a Job's result that was recorded before the agent restarted. The Job itself may be deleted by now. */
     public void finished(ObjectRef ref, ObjectOwner owner, JobResult end) {
         HealthIssue failure =
-                end.reason() == null ? null : new HealthIssue(end.reason(), String.valueOf(end.message()), true);
+                end.reason() == null ? null : HealthIssue.lasting(end.reason(), String.valueOf(end.message()));
         finished.put(
-                ref, new WorkloadView(ref, owner, "", false, true, 0, 0, 0, 0, 0, end.complete(), "", false, failure));
+                ref,
+                new WorkloadView(
+                        ref,
+                        owner,
+                        "",
+                        false,
+                        true,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        end.complete(),
+                        "",
+                        false,
+                        failure,
+                        WorkloadView.Stage.Normal));
     }
 
     /** Returns the final state of a deleted Job; null = it was not seen to finish. */

@@ -93,7 +93,7 @@ public final class OperatorManagedObjectEvaluator {
     HealthIssue healthIssue() {
         ImageBuildResult build = build();
         if (build != null && build.failure() != null) {
-            return new HealthIssue("BuildFailed", observed.ref().text() + ": " + build.failure(), true);
+            return HealthIssue.lasting("BuildFailed", observed.ref().text() + ": " + build.failure());
         }
         HealthIssue ofPods =
                 live.stream().filter(this::isNewest).map(this::diagnosis).reduce(null, HealthIssue::worse);
@@ -113,7 +113,7 @@ public final class OperatorManagedObjectEvaluator {
         HealthIssue issue = PodDiagnoser.of(pod, null, observedCluster);
         HealthIssue cause = observedCluster.cause(pod).orElse(null);
         if (cause != null && cause.lasting()) {
-            return new HealthIssue(cause.reason(), observed.ref().text() + ": " + cause.message(), true);
+            return HealthIssue.lasting(cause.reason(), observed.ref().text() + ": " + cause.message());
         }
         return issue == null || cause == null ? issue : issue.and(cause.message());
     }

@@ -90,7 +90,7 @@ final class PodDiagnoser {
         String image = last.reason().equals("Failed") ? message(events, "Failed", "Failed to pull") : null;
         return image == null
                 ? issue(pod, last)
-                : new HealthIssue("ErrImagePull", "pod " + pod.name() + ": " + image, false);
+                : HealthIssue.temporary("ErrImagePull", "pod " + pod.name() + ": " + image);
     }
 
     private static HealthIssue unscheduled(
@@ -138,6 +138,6 @@ final class PodDiagnoser {
     private static HealthIssue issue(PodView pod, EventMessage event) {
         Matcher code = ERROR_CODE.matcher(event.message());
         String reason = event.reason().equals("Failed") && code.matches() ? code.group(1) : event.reason();
-        return new HealthIssue(reason, "pod " + pod.name() + ": " + event.message(), false);
+        return HealthIssue.temporary(reason, "pod " + pod.name() + ": " + event.message());
     }
 }

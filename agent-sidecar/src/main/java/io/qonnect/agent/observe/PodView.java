@@ -46,34 +46,6 @@ public record PodView(
         List<String> claims,
         @Nullable PodSummary summary)
         implements WithPodView {
-    /** Creates a pod without container details. */
-    public PodView(
-            ObjectOwner owner,
-            String name,
-            String node,
-            String controller,
-            String revision,
-            Resources requests,
-            boolean finished,
-            boolean deleting,
-            boolean ready,
-            @Nullable HealthIssue issue) {
-        this(
-                owner,
-                name,
-                node,
-                controller,
-                revision,
-                requests,
-                finished,
-                deleting,
-                ready,
-                issue,
-                List.of(),
-                null,
-                List.of(),
-                null);
-    }
 
     public String id() {
         return owner.namespace() + "/" + name;

@@ -26,12 +26,11 @@ public final class QuotaRefusal {
     static @Nullable HealthIssue explain(ObjectRef object, @Nullable HealthIssue reported) {
         Matcher refusal = REFUSED.matcher(reported == null ? "" : reported.message());
         return refusal.find()
-                ? new HealthIssue(
+                ? HealthIssue.temporary(
                         ComponentReport.TENANT_QUOTA,
                         object.text()
                                 + " lacks a pod, because the tenant's quota admits only what is placed in this cluster and room for roll-outs ("
-                                + refusal.group(1) + "). Declare the replicas and requests in the application",
-                        false)
+                                + refusal.group(1) + "). Declare the replicas and requests in the application")
                 : null;
     }
 

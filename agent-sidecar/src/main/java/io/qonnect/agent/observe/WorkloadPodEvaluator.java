@@ -100,7 +100,7 @@ final class WorkloadPodEvaluator {
         // fault the pod's message is more specific
         return pods.pausing() && workloadFailure.reason().equals("ProgressDeadlineExceeded")
                 ? pods
-                : new HealthIssue(pods.reason(), pods.message(), true).and(workloadFailure.message());
+                : HealthIssue.lasting(pods.reason(), pods.message()).and(workloadFailure.message());
     }
 
     /** Returns the refusal of a pod by the tenant's quota; null = the quota refuses none. */
@@ -123,7 +123,8 @@ final class WorkloadPodEvaluator {
         return observed.eventsFor(workload.ref()).stream()
                 .findFirst()
                 .filter(EventMessage::warning)
-                .map(event -> new HealthIssue(event.reason(), workload.ref().text() + ": " + event.message(), false))
+                .map(event ->
+                        HealthIssue.temporary(event.reason(), workload.ref().text() + ": " + event.message()))
                 .orElse(null);
     }
 
@@ -158,14 +159,13 @@ final class WorkloadPodEvaluator {
 
     private @Nullable HealthIssue podsBlockingRollout(PodView pod) {
         return isBlocking(pod)
-                ? new HealthIssue(
+                ? HealthIssue.temporary(
                         "OldPodNotReady",
                         "pod " + pod.name() + " is of an older revision and not ready, and "
                                 + workload.ref().text()
                                 + " does not replace it before it is. The agent deletes it; without the right to do so:"
                                 + " kubectl delete pod " + pod.name() + " -n "
-                                + workload.ref().namespace(),
-                        false)
+                                + workload.ref().namespace())
                 : null;
     }
 

@@ -54,40 +54,6 @@ public record WorkloadView(
         PartialRollout
     }
 
-    /** Creates the view of a workload in the stage {@link Stage#Normal}. */
-    public WorkloadView(
-            ObjectRef ref,
-            ObjectOwner owner,
-            String stamp,
-            boolean deleting,
-            boolean observed,
-            int wanted,
-            int total,
-            int updated,
-            int ready,
-            int available,
-            boolean complete,
-            String revision,
-            boolean heldByOldPods,
-            @Nullable HealthIssue failure) {
-        this(
-                ref,
-                owner,
-                stamp,
-                deleting,
-                observed,
-                wanted,
-                total,
-                updated,
-                ready,
-                available,
-                complete,
-                revision,
-                heldByOldPods,
-                failure,
-                Stage.Normal);
-    }
-
     /**
      * Returns whether the workload is a finished Job, which the cluster may delete ({@code ttlSecondsAfterFinished}).
      */

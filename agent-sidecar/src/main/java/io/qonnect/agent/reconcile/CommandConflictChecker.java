@@ -63,7 +63,7 @@ final class CommandConflictChecker {
             // if the object belongs to another QONNECT application, wait instead of failing, as that application may be
             // about to delete the object
             boolean isManaged = objectLabels.belongsToInstallation(live);
-            return Optional.of(new CommandOutcome(
+            return Optional.of(CommandOutcome.of(
                     isManaged ? Phase.Waiting : Phase.Blocked,
                     inventory,
                     CommandOutcome.ALREADY_EXISTS,
@@ -76,7 +76,7 @@ final class CommandConflictChecker {
                             + (isManaged ? "." : orTakeOver(live))));
         }
         if (objectLabels.isOf(live, command.component()) && command.stamp().isBelow(objectLabels.stampOf(live))) {
-            return Optional.of(new CommandOutcome(
+            return Optional.of(CommandOutcome.of(
                     Phase.Stale,
                     inventory,
                     "StaleCommand",

@@ -105,7 +105,7 @@ final class ComponentObjectRemover {
     CommandOutcome stop() throws ApiFailure {
         List<ObjectRef> left = remover.removeAll();
         if (!left.isEmpty()) {
-            return new CommandOutcome(
+            return CommandOutcome.of(
                     CommandOutcome.Phase.Stopping,
                     editor.inventory(),
                     ApiFailure.TERMINATING,

@@ -71,26 +71,6 @@ public final class ComponentReconciler {
     private final CommandChangeTracker changes = new CommandChangeTracker();
     private final StandInServiceRegistry linked = new StandInServiceRegistry();
 
-    /** Creates a reconciler that skips the heartbeat checks of {@link ExclusiveComponentWriteGuard}. */
-    public ComponentReconciler(MemberClusterApi api, OwnershipLabeler objectLabels) {
-        this(api, objectLabels, ExclusiveComponentWriteGuard.ALWAYS);
-    }
-
-    public ComponentReconciler(
-            MemberClusterApi api, OwnershipLabeler objectLabels, ExclusiveComponentWriteGuard permit) {
-        this(api, objectLabels, permit, Clock.systemUTC(), Duration.ZERO);
-    }
-
-    /** Creates a reconciler whose Jobs for data run in the default image. */
-    public ComponentReconciler(
-            MemberClusterApi api,
-            OwnershipLabeler objectLabels,
-            ExclusiveComponentWriteGuard permit,
-            Clock clock,
-            Duration claimRetention) {
-        this(api, objectLabels, permit, clock, claimRetention, KubeDataCluster.DEFAULT_IMAGE);
-    }
-
     /**
      * Creates a reconciler.
      *
@@ -178,11 +158,11 @@ public final class ComponentReconciler {
         InventoryEditor editor = new InventoryEditor(api, command.component(), known);
         try {
             if (known.problem() != null) {
-                return new CommandOutcome(Phase.Blocked, known, "InventoryUnreadable", known.problem());
+                return CommandOutcome.of(Phase.Blocked, known, "InventoryUnreadable", known.problem());
             }
             InventoryEntry before = known.components().get(command.component().component());
             if (before != null && command.stamp().isBelow(before.stamp())) {
-                return new CommandOutcome(
+                return CommandOutcome.of(
                         Phase.Stale,
                         known,
                         "StaleCommand",
@@ -194,7 +174,7 @@ public final class ComponentReconciler {
                     ? namespaces.checkAccess(namespace)
                     : NamespaceState.Open;
             if (namespaceState == NamespaceState.Closed && !components.runs(command.component(), before)) {
-                return new CommandOutcome(
+                return CommandOutcome.of(
                         Phase.Blocked, known, "NamespaceNotAllowed", ApplicationNamespaceManager.closedText(namespace));
             }
             boolean namespaceMissing = namespaceState == NamespaceState.Missing;
@@ -225,7 +205,7 @@ public final class ComponentReconciler {
                 String reason = command.action() == Command.Action.Run
                         ? ComponentReport.DATA_NOT_CURRENT
                         : ComponentReport.STOP_REFUSED;
-                return new CommandOutcome(Phase.Blocked, editor.inventory(), reason, refusal.get());
+                return CommandOutcome.of(Phase.Blocked, editor.inventory(), reason, refusal.get());
             }
             if (command.action() != Command.Action.Run) {
                 return remover.stop();
@@ -273,7 +253,15 @@ public final class ComponentReconciler {
         }
         namespaces.forget(command.component().application().namespace());
         AppInventory stored = failure.isConflict() ? stored(command.component().application(), current) : current;
-        return new CommandOutcome(Phase.of(failure), stored, failure.reason(), text(failure), failure.waitMillis());
+        return new CommandOutcome(
+                Phase.of(failure),
+                stored,
+                failure.reason(),
+                text(failure),
+                failure.waitMillis(),
+                Map.of(),
+                List.of(),
+                List.of());
     }
 
     /**

@@ -25,13 +25,18 @@ class CommandOpenerTest {
     private static Command run(ComponentKey component, String password) {
         ObjectNode secret = Json.mapper().createObjectNode().put("kind", "Secret");
         secret.putObject("data").put("password", password);
-        return new Command(component, new Stamp(1, 1), 1, Command.Action.Run, 1, List.of(secret));
+        return Command.builder(component, new Stamp(1, 1), 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(secret))
+                .build();
     }
 
     private static Command sealed(Command command, String cluster, SealingKey key) throws SealException {
         String jwe = key.publicKey().seal(SealedCommand.place(cluster, DB), Json.bytes(command));
-        return new Command(DB, command.stamp(), 1, Command.Action.Sealed, 1, List.of())
-                .withSealed(new SealedCommand("digest", jwe, null));
+        return Command.builder(DB, command.stamp(), 1, Command.Action.Sealed)
+                .replicas(1)
+                .sealed(new SealedCommand("digest", jwe, null))
+                .build();
     }
 
     @Test
@@ -49,7 +54,8 @@ class CommandOpenerTest {
 
     @Test
     void aLateKeyDoesNotStartWhatWasStoppedMeanwhile() throws SealException {
-        Command stop = new Command(DB, new Stamp(1, 2), 1, Command.Action.Stop, 0, List.of());
+        Command stop =
+                Command.builder(DB, new Stamp(1, 2), 1, Command.Action.Stop).build();
         opener.accept(sealed(run(DB, ""), "edge-1", key));
         opener.accept(stop);
 

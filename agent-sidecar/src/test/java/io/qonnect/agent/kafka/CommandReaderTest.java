@@ -64,7 +64,8 @@ class CommandReaderTest {
     }
 
     private void append(Action action, long seq) {
-        Command command = new Command(FRONT, new Stamp(1, seq), 1, action, 1, List.of());
+        Command command =
+                Command.builder(FRONT, new Stamp(1, seq), 1, action).replicas(1).build();
         consumer.addRecord(new ConsumerRecord<>(partition.topic(), 0, end++, FRONT.toString(), Json.bytes(command)));
         consumer.updateEndOffsets(Map.of(partition, end));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -178,7 +179,8 @@ class ReportProducerTest {
     private CompletableFuture<Boolean> sendLastHeartbeat(long seconds) {
         return CompletableFuture.supplyAsync(() -> {
             try {
-                return reports.sendFinalHeartbeat(new Heartbeat(1_000, true, true), Duration.ofSeconds(seconds));
+                return reports.sendFinalHeartbeat(
+                        Heartbeat.builder(1_000).stopping(true).build(), Duration.ofSeconds(seconds));
             } catch (InterruptedException ended) {
                 throw new AssertionError(ended);
             }
@@ -210,12 +212,12 @@ class ReportProducerTest {
         try (ReportProducer alone = new ReportProducer(
                 KafkaConnectionSettings.open("127.0.0.1:1"), "edge-1", "a", (sequence, sentNanos) -> {}, traces)) {
             alone.component(report(FRONT, CopyCondition.Available));
-            alone.heartbeat(new Heartbeat(1_000, true, false));
+            alone.heartbeat(Heartbeat.builder(1_000).build());
         }
     }
 
     private void sendHeartbeat() {
-        reports.heartbeat(new Heartbeat(1_000, true, false));
+        reports.heartbeat(Heartbeat.builder(1_000).build());
     }
 
     private static TimeoutException away() {
@@ -223,7 +225,11 @@ class ReportProducerTest {
     }
 
     private static ComponentReport report(ComponentKey component, CopyCondition condition) {
-        return new ComponentReport(component, new Stamp(1, 1), 1, condition, true, 1, 1, null, null);
+        return ComponentReport.builder(component, new Stamp(1, 1), 1, condition)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
     }
 
     private List<String> said() {
@@ -250,11 +256,11 @@ class ReportProducerTest {
      */
     @Test
     void sendsServedApiBesideAHeartbeatUntilTheLastOne() throws InterruptedException, UnreadableRecordException {
-        Heartbeat heartbeat = new Heartbeat(1_000, true, false);
-        ServedApi api = new ServedApi("v1.33.4", Map.of("v1", List.of("Pod")));
+        Heartbeat heartbeat = Heartbeat.builder(1_000).build();
+        ServedApi api = TestRecords.servedApi("v1.33.4", Map.of("v1", List.of("Pod")));
         reports.api(heartbeat, api);
         kafka.completeNext();
-        reports.sendFinalHeartbeat(new Heartbeat(1_000, true, true), Duration.ZERO);
+        reports.sendFinalHeartbeat(Heartbeat.builder(1_000).stopping(true).build(), Duration.ZERO);
         reports.api(heartbeat, api);
 
         assertThat(kafka.history()).extracting(sent -> sent.key()).containsExactly("api", "heartbeat");

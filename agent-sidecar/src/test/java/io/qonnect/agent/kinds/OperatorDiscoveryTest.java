@@ -8,6 +8,7 @@ import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.FencedWorkloadMarker;
 import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.fixture.TestRecords;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class OperatorDiscoveryTest {
     private static final ServedApi WITH_CAMEL =
-            new ServedApi("v1.34.3", Map.of("camel.apache.org/v1", List.of("Integration", "Kamelet")));
+            TestRecords.servedApi("v1.34.3", Map.of("camel.apache.org/v1", List.of("Integration", "Kamelet")));
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
 

@@ -3,7 +3,7 @@ package io.qonnect.agent.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.agent.reconcile.api.ApiFailure;
-import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.fixture.TestRecords;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +24,7 @@ class ApiDiscoveryTest {
     void reportsOnlyChanges() throws ApiFailure {
         serve("Widget");
         assertThat(discovery.findChange())
-                .contains(new ServedApi(
+                .contains(TestRecords.servedApi(
                         "v1.33.4+k3s1", Map.of("v1", List.of("Pod"), "example.org/v1", List.of("Widget"))));
 
         server.asked.clear();

@@ -20,6 +20,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -175,7 +176,7 @@ class HealthTest {
     }
 
     private static ObservedComponentHealth withClaim(ObjectNode claim, int pods, int available) {
-        ObservedCluster observed = new ObservedCluster();
+        ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
         String counts = "replicas: " + pods + ", updatedReplicas: " + pods + ", availableReplicas: " + available;
         observed.workload(KubeObjectViewMapper.workload(
                 object("Deployment", "replicas: " + pods, counts), "apps/v1", "Deployment"));
@@ -198,7 +199,7 @@ class HealthTest {
             """);
 
         assertThat(verdict.condition()).isEqualTo(CopyCondition.Progressing);
-        assertThat(verdict.issue()).isEqualTo(new HealthIssue("FailedCreate", "x: exceeded quota", false));
+        assertThat(verdict.issue()).isEqualTo(HealthIssue.temporary("FailedCreate", "x: exceeded quota"));
     }
 
     @Test
@@ -210,7 +211,7 @@ class HealthTest {
             """);
 
         assertThat(verdict.condition()).isEqualTo(CopyCondition.Failed);
-        assertThat(verdict.issue()).isEqualTo(new HealthIssue("FailedCreate", "x: exceeded quota; x: timed out", true));
+        assertThat(verdict.issue()).isEqualTo(HealthIssue.lasting("FailedCreate", "x: exceeded quota; x: timed out"));
     }
 
     @ParameterizedTest
@@ -243,11 +244,11 @@ class HealthTest {
 
         assertThat(verdict.condition()).isEqualTo(CopyCondition.Progressing);
         assertThat(verdict.issue())
-                .isEqualTo(new HealthIssue("Unschedulable", "pod x-0 waits for a node: a claim is not bound", false));
+                .isEqualTo(HealthIssue.temporary("Unschedulable", "pod x-0 waits for a node: a claim is not bound"));
     }
 
     private static ObservedComponentHealth ofAStatefulSetWhosePodSays(String status) {
-        ObservedCluster observed = new ObservedCluster();
+        ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
         observed.workload(KubeObjectViewMapper.workload(
                 object("StatefulSet", "replicas: 1", "replicas: 1"), "apps/v1", "StatefulSet"));
         observed.pod(KubeObjectViewMapper.pod(podOfX(status)));
@@ -277,7 +278,7 @@ class HealthTest {
         pod.withObject("/metadata/labels")
                 .put("controller-revision-hash", "5d4c8f")
                 .put("pod-template-generation", generation);
-        ObservedCluster observed = new ObservedCluster();
+        ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
         observed.workload(KubeObjectViewMapper.workload(set, "apps/v1", "DaemonSet"));
         observed.pod(KubeObjectViewMapper.pod(pod));
 
@@ -294,12 +295,11 @@ class HealthTest {
     @Test
     void reportsAnOldPodThatBlocksItsStatefulSet() {
         assertThat(ofAStatefulSetWithAnOldPod("x-1", ""))
-                .isEqualTo(new HealthIssue(
+                .isEqualTo(HealthIssue.temporary(
                         "OldPodNotReady",
                         "pod x-0 is of an older revision and not ready, and StatefulSet shop/x does not replace it"
                                 + " before it is. The agent deletes it; without the right to do so: kubectl delete pod x-0"
-                                + " -n shop",
-                        false));
+                                + " -n shop"));
     }
 
     /** The case without a revision is the pod of a Job, which may have the same name as a StatefulSet. */
@@ -318,7 +318,7 @@ class HealthTest {
         ObjectNode pod = podOfX(crashing("it says"));
         pod.withObject("/metadata/labels").put("controller-revision-hash", revision);
         ObjectNode set = object("StatefulSet", spec, "replicas: 1, updateRevision: x-2");
-        ObservedCluster observed = new ObservedCluster();
+        ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
         observed.workload(KubeObjectViewMapper.workload(set, "apps/v1", "StatefulSet"));
         observed.pod(KubeObjectViewMapper.pod(pod));
         return ComponentConditionEvaluator.of(
@@ -358,7 +358,7 @@ class HealthTest {
     void doesNotWatchKindsThatOnlyNeedToExist(String kind) {
         String[] parts = kind.split(" ", -1);
         List<String> asked = new ArrayList<>();
-        ObservedCluster observed = new ObservedCluster();
+        ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
         observed.onKind((version, name) -> asked.add(name));
         ObjectRef ref = new ObjectRef(parts[0], parts[1], "shop", "x");
         assertThat(ComponentConditionEvaluator.of(observed, OWNER, STAMP, List.of(ref))
@@ -425,7 +425,7 @@ class HealthTest {
             """);
 
         assertThat(verdict.issue())
-                .isEqualTo(new HealthIssue("Pending", "Certificate shop/x: waits for its issuer", false));
+                .isEqualTo(HealthIssue.temporary("Pending", "Certificate shop/x: waits for its issuer"));
     }
 
     /** Pod-level requests exist since Kubernetes 1.34. */
@@ -442,7 +442,7 @@ class HealthTest {
     @Test
     void watchesAKindOnceAndWaitsForItsObject() {
         List<String> asked = new ArrayList<>();
-        ObservedCluster observed = new ObservedCluster();
+        ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
         observed.onKind((version, name) -> asked.add(version + " " + name));
         ObjectRef ref = new ObjectRef("cert-manager.io/v1", "Certificate", "shop", "x");
         for (int i = 0; i < 2; i++) {
@@ -467,7 +467,7 @@ class HealthTest {
     private static ObservedComponentHealth verdict(String apiVersion, String kind, String spec, String status) {
         ObjectRef ref = new ObjectRef(apiVersion, kind, "shop", "x");
         JsonNode object = object(kind, spec.equals("{}") ? "" : spec, status);
-        ObservedCluster observed = new ObservedCluster();
+        ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
         if (apiVersion.startsWith("apps/") || apiVersion.startsWith("batch/")) {
             observed.workload(KubeObjectViewMapper.workload(object, apiVersion, kind));
         } else {

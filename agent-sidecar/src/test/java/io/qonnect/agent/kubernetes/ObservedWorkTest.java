@@ -2,14 +2,18 @@ package io.qonnect.agent.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.BatchJobFinder;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.report.BatchJobStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests with a CronJob named x that runs every minute. Its Job for 10:00 is named x-29454360. */
@@ -20,7 +24,18 @@ class ObservedWorkTest {
     private final ClusterFixture cluster = new ClusterFixture();
 
     private BatchJobStatus work() {
-        InventoryEntry entry = new InventoryEntry(ClusterFixture.STAMP, 1, Command.Action.Run, List.of(CRON_JOB), null);
+        InventoryEntry entry = new InventoryEntry(
+                ClusterFixture.STAMP,
+                1,
+                Command.Action.Run,
+                List.of(CRON_JOB),
+                null,
+                Map.of(),
+                Set.of(),
+                List.of(),
+                false,
+                false,
+                EntryDetails.NONE);
         return BatchJobFinder.running(
                 cluster.observed,
                 OwnershipLabeler.owner(ClusterFixture.KEY),
@@ -84,6 +99,6 @@ class ObservedWorkTest {
 
         assertThat(BatchJobFinder.stopped(cluster.observed, OwnershipLabeler.owner(ClusterFixture.KEY))
                         .schedules())
-                .containsExactly(new BatchJobStatus.Schedule("x", true, TEN, Instant.EPOCH));
+                .containsExactly(TestRecords.schedule("x", true, TEN, Instant.EPOCH));
     }
 }

@@ -60,7 +60,7 @@ class PodDiagnoserTest {
             ObservedComponentHealth verdict = cluster.verdict();
             assertThat(verdict.condition()).isEqualTo(CopyCondition.Progressing);
             assertThat(verdict.issue())
-                    .isEqualTo(new HealthIssue(reason, "container web of pod x-1-a " + message, false));
+                    .isEqualTo(HealthIssue.temporary(reason, "container web of pod x-1-a " + message));
         }
     }
 
@@ -122,7 +122,7 @@ class PodDiagnoserTest {
                 .pod(SPEC, "containerStatuses: [{name: web, state: {waiting: {reason: " + reason + ", message: so}}}]");
 
         assertThat(cluster.verdict().issue())
-                .isEqualTo(new HealthIssue(reason, "container web of pod x-1-a: " + reason + " so", false));
+                .isEqualTo(HealthIssue.temporary(reason, "container web of pod x-1-a: " + reason + " so"));
     }
 
     /** The init container has failed and is running again, so only its last state shows the failure. */
@@ -155,10 +155,10 @@ class PodDiagnoserTest {
                         normal("Pulling", "Pulling image \"none:1\""));
 
         assertThat(cluster.verdict().issue())
-                .isEqualTo(new HealthIssue(
-                        "ImagePullBackOff",
-                        "container web of pod x-1-a: ImagePullBackOff Back-off; Failed to pull image \"none:1\": not found",
-                        false));
+                .isEqualTo(
+                        HealthIssue.temporary(
+                                "ImagePullBackOff",
+                                "container web of pod x-1-a: ImagePullBackOff Back-off; Failed to pull image \"none:1\": not found"));
         assertThat(cluster.verdict().deadlinePaused()).isFalse();
     }
 
@@ -174,7 +174,7 @@ class PodDiagnoserTest {
             cluster.said("Pod", "x-1-a", warning("Failed", last), warning("Failed", message));
         }
 
-        assertThat(cluster.verdict().issue()).isEqualTo(new HealthIssue(reason, "pod x-1-a: " + message, false));
+        assertThat(cluster.verdict().issue()).isEqualTo(HealthIssue.temporary(reason, "pod x-1-a: " + message));
     }
 
     @Test
@@ -206,7 +206,7 @@ class PodDiagnoserTest {
 
         cluster.said("Pod", "x-1-a", warning("FailedMount", "configmap \"x\" not found"));
         assertThat(cluster.verdict().issue())
-                .isEqualTo(new HealthIssue("FailedMount", "pod x-1-a: configmap \"x\" not found; x: timed out", true));
+                .isEqualTo(HealthIssue.lasting("FailedMount", "pod x-1-a: configmap \"x\" not found; x: timed out"));
     }
 
     @Test
@@ -214,8 +214,7 @@ class PodDiagnoserTest {
         EventMessage readiness = warning("Unhealthy", "Readiness probe failed: connection refused");
         cluster.deployment(0).pod(SPEC, RUNS).said("Pod", "x-1-a", readiness, normal("Started", "Started container"));
         assertThat(cluster.verdict().issue())
-                .isEqualTo(
-                        new HealthIssue("Unhealthy", "pod x-1-a: Readiness probe failed: connection refused", false));
+                .isEqualTo(HealthIssue.temporary("Unhealthy", "pod x-1-a: Readiness probe failed: connection refused"));
 
         String killed = "terminated: {exitCode: 137, reason: Error}";
         cluster.pod(SPEC, "containerStatuses: [{name: web, state: {" + killed + "}}]")
@@ -252,7 +251,7 @@ class PodDiagnoserTest {
                 new ObjectRef(apiVersion, kind, "shop", "x"), List.of(warning("FailedCreate", "exceeded quota")));
 
         assertThat(cluster.verdict().issue())
-                .isEqualTo(new HealthIssue("FailedCreate", kind + " shop/x: exceeded quota", false));
+                .isEqualTo(HealthIssue.temporary("FailedCreate", kind + " shop/x: exceeded quota"));
     }
 
     /**
@@ -267,7 +266,7 @@ class PodDiagnoserTest {
 
         assertThat(cluster.verdict().condition()).isEqualTo(CopyCondition.Progressing);
         assertThat(cluster.verdict().issue())
-                .isEqualTo(new HealthIssue("ReplicaSetCreateError", "x: a webhook is away", false));
+                .isEqualTo(HealthIssue.temporary("ReplicaSetCreateError", "x: a webhook is away"));
     }
 
     /**
@@ -351,7 +350,7 @@ class PodDiagnoserTest {
     void reportsIssuesOfAnIntegrationAndItsPods() {
         cluster.object("camel.apache.org/v1", "Integration", """
                         phase: Running, replicas: 1, conditions: [{type: Ready, status: 'False', reason: NotYet, message: wait}]""").camelPod(SPEC, "phase: Pending");
-        assertThat(cluster.verdict().issue()).isEqualTo(new HealthIssue("NotYet", "Integration shop/x: wait", false));
+        assertThat(cluster.verdict().issue()).isEqualTo(HealthIssue.temporary("NotYet", "Integration shop/x: wait"));
 
         cluster.camelPod(SPEC, "containerStatuses: [{name: web, state: {waiting: {reason: InvalidImageName}}}]");
         assertThat(cluster.verdict().issue()).extracting(HealthIssue::reason).isEqualTo("InvalidImageName");

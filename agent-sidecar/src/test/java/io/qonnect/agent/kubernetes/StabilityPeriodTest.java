@@ -74,10 +74,9 @@ class StabilityPeriodTest {
                     .isEqualTo(
                             condition == CopyCondition.Available
                                     ? null
-                                    : new HealthIssue(
+                                    : HealthIssue.temporary(
                                             "CrashLoopBackOff",
-                                            "container web of pod x-1-a ended with exit code 3 after 6 s, 3 times",
-                                            false));
+                                            "container web of pod x-1-a ended with exit code 3 after 6 s, 3 times"));
         }
     }
 

@@ -2,6 +2,7 @@ package io.qonnect.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.report.NetworkReport;
 import java.io.IOException;
@@ -19,7 +20,7 @@ class PeerProberTest {
     private final PeerProber prober = new PeerProber();
 
     private NetworkReport.Connection probe(int port) {
-        return prober.round(new ProbePeers(List.of(new ProbePeers.Peer("fog", "node ports", "127.0.0.1", port))))
+        return prober.round(new ProbePeers(List.of(TestRecords.peer("fog", "node ports", "127.0.0.1", port)), false))
                 .get(0);
     }
 
@@ -55,9 +56,11 @@ class PeerProberTest {
     @Test
     void triesManyPeersInTurns() throws IOException {
         try (ProbeServer any = new ProbeServer(ANY_PORT, "any")) {
-            ProbePeers many = new ProbePeers(IntStream.range(0, 20)
-                    .mapToObj(i -> new ProbePeers.Peer("c" + i, "way", "127.0.0.1", any.port(), true))
-                    .toList());
+            ProbePeers many = new ProbePeers(
+                    IntStream.range(0, 20)
+                            .mapToObj(i -> new ProbePeers.Peer("c" + i, "way", "127.0.0.1", any.port(), true))
+                            .toList(),
+                    false);
 
             assertThat(prober.round(many)).hasSize(16);
             assertThat(prober.round(many)).hasSize(20);
@@ -68,7 +71,7 @@ class PeerProberTest {
     @ValueSource(strings = {"127.0.0.1", "localhost", "0.0.0.0", "[::ffff:127.0.0.1]"})
     void measuresNoAddressOfItsOwnHostForAnApplication(String host) throws IOException {
         try (ProbeServer own = new ProbeServer(ANY_PORT, "edge")) {
-            ProbePeers named = new ProbePeers(List.of(ProbePeers.Peer.at(host + ":" + own.port())));
+            ProbePeers named = new ProbePeers(List.of(ProbePeers.Peer.at(host + ":" + own.port())), false);
 
             assertThat(prober.round(named).get(0).failure())
                     .isEqualTo("loopback and link-local addresses are not measured");
@@ -78,9 +81,9 @@ class PeerProberTest {
     @Test
     void providerAnswersOnlyWithItsOwnName() throws IOException {
         try (ProbeServer fog = new ProbeServer(ANY_PORT, "fog")) {
-            assertThat(PeerProber.answers(new ProbePeers.Peer("fog", "way", "127.0.0.1", fog.port()), 30_000))
+            assertThat(PeerProber.answers(TestRecords.peer("fog", "way", "127.0.0.1", fog.port()), 30_000))
                     .isTrue();
-            assertThat(PeerProber.answers(new ProbePeers.Peer("edge", "way", "127.0.0.1", fog.port()), 30_000))
+            assertThat(PeerProber.answers(TestRecords.peer("edge", "way", "127.0.0.1", fog.port()), 30_000))
                     .isFalse();
         }
     }
@@ -88,7 +91,7 @@ class PeerProberTest {
     @Test
     void frozenAgentDoesNotAnswerButAGatewayNeedNotSpeak() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
-            assertThat(PeerProber.answers(new ProbePeers.Peer("fog", "way", "127.0.0.1", silent.getLocalPort()), 50))
+            assertThat(PeerProber.answers(TestRecords.peer("fog", "way", "127.0.0.1", silent.getLocalPort()), 50))
                     .isFalse();
             assertThat(PeerProber.answers(
                             new ProbePeers.Peer("fog", "way", "127.0.0.1", silent.getLocalPort(), true), 30_000))

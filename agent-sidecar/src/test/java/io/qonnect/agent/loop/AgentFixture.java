@@ -1,7 +1,7 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import java.time.Duration;
 
@@ -12,7 +12,7 @@ final class AgentFixture {
     /** Returns an agent that has not listed anything yet. */
     static AgentLoop of(InMemoryMemberApi api, SimulatedThreads threads, RecordedReports reports) {
         return new AgentLoop(
-                new ComponentReconciler(api, new OwnershipLabeler("qonnect")),
+                TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect")),
                 threads,
                 reports,
                 threads.clock(),

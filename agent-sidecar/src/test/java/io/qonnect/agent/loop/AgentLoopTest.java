@@ -7,8 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.PodView;
-import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.observe.TestPods;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
@@ -178,7 +179,7 @@ class AgentLoopTest {
         threads.pass(100);
         assertThat(api.namespace("shared")).isPresent();
         AgentLoop next = new AgentLoop(
-                new ComponentReconciler(api, new OwnershipLabeler("qonnect")),
+                TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect")),
                 threads,
                 recorded,
                 Clock.systemUTC(),
@@ -381,13 +382,14 @@ class AgentLoopTest {
     void blocksASecondOwnerOfAnObjectAfterAMinute() {
         loop.onCommand(command(FIRST, 1, Command.Action.Run));
         Command first = command(FIRST, 2, Command.Action.Run);
-        loop.onCommand(new Command(
-                ComponentKey.parse("shared/other/frontend"),
-                first.stamp(),
-                first.generation(),
-                Command.Action.Run,
-                1,
-                first.objects()));
+        loop.onCommand(Command.builder(
+                        ComponentKey.parse("shared/other/frontend"),
+                        first.stamp(),
+                        first.generation(),
+                        Command.Action.Run)
+                .replicas(1)
+                .objects(first.objects())
+                .build());
         threads.pass(65_000);
 
         ComponentReport last = reports.get(reports.size() - 1);
@@ -405,7 +407,7 @@ class AgentLoopTest {
     @Test
     void reportsGoneDespiteAnInventoryConflict() throws Exception {
         loop.onCommand(command(FIRST, 1, Command.Action.Run));
-        PodView pod = new PodView(
+        PodView pod = TestPods.pod(
                 OwnershipLabeler.owner(FIRST), "web-1", "n", "web", "", Resources.ZERO, false, true, true, null);
         loop.watched().pod(pod);
         loop.onCommand(command(FIRST, 2, Command.Action.Stop));
@@ -459,11 +461,16 @@ class AgentLoopTest {
         List<JsonNode> objects = action == Command.Action.Run
                 ? List.of(config(component.application().name()))
                 : List.of();
-        return new Command(component, new Stamp(7, seq), 1, action, 1, null, objects, action == Command.Action.Stop);
+        return Command.builder(component, new Stamp(7, seq), 1, action)
+                .replicas(1)
+                .objects(objects)
+                .permanent(action == Command.Action.Stop)
+                .build();
     }
 
     private static Command moveAway(ComponentKey component, long seq) {
-        return new Command(component, new Stamp(7, seq), 1, Command.Action.Stop, 0, List.of());
+        return Command.builder(component, new Stamp(7, seq), 1, Command.Action.Stop)
+                .build();
     }
 
     private static ObjectNode config(String name) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObjectOwner;
-import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.observe.TestPods;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -36,10 +36,27 @@ class BlockingPodRemoverTest {
     void applyTheCorrectedWish() {
         loop.onListed();
         Stamp stamp = new Stamp(7, 2);
-        loop.onCommand(new Command(DB, stamp, 2, Command.Action.Run, 1, List.of(object(SET))));
+        loop.onCommand(Command.builder(DB, stamp, 2, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(object(SET)))
+                .build());
         loop.watched()
                 .workload(new WorkloadView(
-                        SET, OWNER, stamp.text(), false, true, 1, 1, 0, 0, 0, false, "db-new", true, null));
+                        SET,
+                        OWNER,
+                        stamp.text(),
+                        false,
+                        true,
+                        1,
+                        1,
+                        0,
+                        0,
+                        0,
+                        false,
+                        "db-new",
+                        true,
+                        null,
+                        WorkloadView.Stage.Normal));
         api.writes().clear();
     }
 
@@ -71,7 +88,8 @@ class BlockingPodRemoverTest {
     }
 
     private void see(String revision, boolean ready) {
-        loop.watched().pod(new PodView(OWNER, "db-0", "n1", "db", revision, Resources.ZERO, false, false, ready, null));
+        loop.watched()
+                .pod(TestPods.pod(OWNER, "db-0", "n1", "db", revision, Resources.ZERO, false, false, ready, null));
         loop.onChanged(OWNER);
         threads.pass(1_000);
     }

@@ -69,19 +69,11 @@ final class CamelReplay {
     CamelReplay run(String spec, BuiltImage... images) {
         JsonNode object = yaml("{apiVersion: %s, kind: %s, metadata: {name: %3$s, namespace: %3$s}, spec: {%4$s}}"
                 .formatted(CAMEL, ref.kind(), ref.name(), spec));
-        loop.onCommand(new Command(
-                key,
-                new Stamp(1, 1),
-                1,
-                Command.Action.Run,
-                1,
-                null,
-                List.of(object),
-                false,
-                false,
-                List.of(),
-                List.of(),
-                List.of(images)));
+        loop.onCommand(Command.builder(key, new Stamp(1, 1), 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(object))
+                .images(List.of(images))
+                .build());
         return this;
     }
 

@@ -14,7 +14,6 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,7 +142,8 @@ class CamelReplayTest {
         CamelReplay cluster = new CamelReplay("sleeper", "Integration", "idle").run(SLEEPS);
         cluster.until(29.5);
 
-        cluster.loop.onCommand(new Command(cluster.key, new Stamp(1, 2), 1, Command.Action.Stop, 0, List.of()));
+        cluster.loop.onCommand(Command.builder(cluster.key, new Stamp(1, 2), 1, Command.Action.Stop)
+                .build());
 
         assertThat(cluster.until(33).condition()).isEqualTo(Progressing);
         assertThat(cluster.until(34).condition()).isEqualTo(CopyCondition.Gone);

@@ -135,7 +135,9 @@ class ClaimLifecycleTest {
         assertThat(last(STORE).condition()).isEqualTo(CopyCondition.Gone);
         assertThat(last(STORE).kept()).isNull();
 
-        loop.onCommand(new Command(database, new Stamp(7, 4), 3, Command.Action.Stop, 0, null, List.of(), true));
+        loop.onCommand(Command.builder(database, new Stamp(7, 4), 3, Command.Action.Stop)
+                .permanent(true)
+                .build());
         threads.pass(60_000);
         assertThat(api.find(MADE)).isEmpty();
     }
@@ -150,10 +152,15 @@ class ClaimLifecycleTest {
         api.make(set("my-own-db", "log"));
         api.make(object(theirs, "volume-3"));
         ComponentKey late = ComponentKey.parse("shop/other/late");
-        loop.onCommand(new Command(late, new Stamp(7, 2), 3, Command.Action.Run, 1, List.of(set("my-own-db", "log"))));
+        loop.onCommand(Command.builder(late, new Stamp(7, 2), 3, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(set("my-own-db", "log")))
+                .build());
         assertThat(last(late).condition()).isEqualTo(CopyCondition.Blocked);
 
-        loop.onCommand(new Command(late, new Stamp(7, 3), 3, Command.Action.Stop, 0, null, List.of(), true));
+        loop.onCommand(Command.builder(late, new Stamp(7, 3), 3, Command.Action.Stop)
+                .permanent(true)
+                .build());
         threads.pass(60_000);
 
         assertThat(last(late).condition()).isEqualTo(CopyCondition.Gone);
@@ -191,7 +198,10 @@ class ClaimLifecycleTest {
     private static Command run(ComponentKey component, long seq, ObjectNode... claims) {
         List<JsonNode> objects = new ArrayList<>(List.of(claims));
         objects.add(set("db", "log"));
-        return new Command(component, new Stamp(7, seq), 3, Command.Action.Run, 1, objects);
+        return Command.builder(component, new Stamp(7, seq), 3, Command.Action.Run)
+                .replicas(1)
+                .objects(objects)
+                .build();
     }
 
     private static ObjectNode set(String name, String template) {
@@ -205,7 +215,9 @@ class ClaimLifecycleTest {
     }
 
     private static Command stop(long seq, boolean forGood) {
-        return new Command(STORE, new Stamp(7, seq), 3, Command.Action.Stop, 0, null, List.of(), forGood);
+        return Command.builder(STORE, new Stamp(7, seq), 3, Command.Action.Stop)
+                .permanent(forGood)
+                .build();
     }
 
     private static ObjectRef claim(String name) {

@@ -8,11 +8,13 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.link.ClusterLinkController;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
 import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
@@ -37,7 +39,7 @@ class ClusterLinkControllerTest {
     private final SimulatedThreads threads = new SimulatedThreads();
     private final RecordedReports reports = new RecordedReports();
     private final OwnershipLabeler labels = new OwnershipLabeler("qonnect");
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, labels);
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, labels);
     private final AgentLoop loop = new AgentLoop(reconciler, threads, reports, threads.clock(), Duration.ofMinutes(1));
     private final ClusterLinkController controller = new ClusterLinkController(
             loop,
@@ -72,14 +74,17 @@ class ClusterLinkControllerTest {
     }
 
     private void links(String to, JsonNode... objects) {
-        controller.accept(new Links(
-                SHOP, new Stamp(1, ++seq), List.of(new ServiceRoute("back", "back", to, "way")), List.of(objects)));
+        controller.accept(TestRecords.links(
+                SHOP, new Stamp(1, ++seq), List.of(TestRecords.route("back", "back", to, "way")), List.of(objects)));
         threads.pass(1_000);
     }
 
     private void command(String component, Command.Action action, JsonNode... objects) {
-        loop.onCommand(new Command(
-                SHOP.component(component), new Stamp(1, ++seq), 1, action, 1, null, List.of(objects), true));
+        loop.onCommand(Command.builder(SHOP.component(component), new Stamp(1, ++seq), 1, action)
+                .replicas(1)
+                .objects(List.of(objects))
+                .permanent(true)
+                .build());
         threads.pass(1_000);
     }
 
@@ -133,12 +138,12 @@ class ClusterLinkControllerTest {
         threads.pass(10_000);
         assertThat(reports.links)
                 .contains(new LinkReport(
-                        SHOP, List.of(new ServiceRoute("back", "back", "other", "way")), Map.of(), null));
+                        SHOP, List.of(TestRecords.route("back", "back", "other", "way")), Map.of(), null));
     }
 
     @Test
     void dropsLinksOfOlderDecision() {
-        controller.accept(new Links(SHOP, new Stamp(0, 9), List.of(), List.of()));
+        controller.accept(TestRecords.links(SHOP, new Stamp(0, 9), List.of(), List.of()));
         threads.pass(1_000);
 
         assertThat(api.find(SLICE)).isPresent();
@@ -207,7 +212,12 @@ class ClusterLinkControllerTest {
     private ObjectRef linkForShopTo(String application) {
         ObjectRef standIn = new ObjectRef("v1", "Service", application, "api");
         controller.accept(new Links(
-                AppKey.parse(application), new Stamp(1, ++seq), List.of(), List.of(link(standIn)), List.of(SHOP)));
+                AppKey.parse(application),
+                new Stamp(1, ++seq),
+                List.of(),
+                List.of(link(standIn)),
+                List.of(SHOP),
+                List.of()));
         threads.pass(1_000);
         return standIn;
     }

@@ -26,7 +26,10 @@ class ComponentReporterSecretsTest {
     void hidesValuesThatAContainerPrinted() {
         ObjectNode secret = Json.mapper().createObjectNode().put("kind", "Secret");
         secret.putObject("data").put("password", "aHVudGVyMjI=");
-        Command command = new Command(WEB, STAMP, 1, Command.Action.Run, 1, List.of(secret));
+        Command command = Command.builder(WEB, STAMP, 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(secret))
+                .build();
 
         assertThat(sent(command, crash("ended: hunter22 is wrong")).message()).isEqualTo("ended: *** is wrong");
     }
@@ -47,7 +50,11 @@ class ComponentReporterSecretsTest {
     }
 
     private static ComponentReport crash(String message) {
-        return new ComponentReport(WEB, STAMP, 1, CopyCondition.Failed, false, 0, 1, "CrashLoopBackOff", message);
+        return ComponentReport.builder(WEB, STAMP, 1, CopyCondition.Failed)
+                .wantedReplicas(1)
+                .reason("CrashLoopBackOff")
+                .message(message)
+                .build();
     }
 
     private static ComponentReport sent(@Nullable Command command, ComponentReport observed) {
@@ -56,7 +63,8 @@ class ComponentReporterSecretsTest {
         state.hasUnknownSecrets = command == null;
         AgentTaskExecutor threads = new SimulatedThreads();
         RecordedReports reports = new RecordedReports();
-        NodeReporter nodes = new NodeReporter(new ObservedCluster(), threads, reports, Clock.systemUTC());
+        NodeReporter nodes =
+                new NodeReporter(new ObservedCluster(Clock.systemUTC()), threads, reports, Clock.systemUTC());
 
         new ComponentReporter(
                         threads, Clock.systemUTC(), reports, nodes, key -> {}, (key, redactor) -> CopyDetails.NONE)

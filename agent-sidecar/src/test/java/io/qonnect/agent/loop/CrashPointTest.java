@@ -9,9 +9,9 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.WorkloadView;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.InMemoryMemberApi.Died;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.prune.ObsoleteObjectFinder;
@@ -115,7 +115,7 @@ class CrashPointTest {
     private static void tell(InMemoryMemberApi api, List<Command> commands) {
         SimulatedThreads threads = new SimulatedThreads();
         AgentLoop loop = new AgentLoop(
-                new ComponentReconciler(api, new OwnershipLabeler("qonnect")),
+                TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect")),
                 threads,
                 new RecordedReports(),
                 threads.clock(),
@@ -149,7 +149,8 @@ class CrashPointTest {
                                 false,
                                 "1",
                                 false,
-                                null)));
+                                null,
+                                WorkloadView.Stage.Normal)));
         loop.onChanged(owner);
     }
 
@@ -198,11 +199,15 @@ class CrashPointTest {
     private static Command run(String component, long seq, String... names) {
         List<JsonNode> objects =
                 Arrays.stream(names).<JsonNode>map(CrashPointTest::object).toList();
-        return new Command(ComponentKey.parse(component), new Stamp(7, seq), seq, Command.Action.Run, 1, objects);
+        return Command.builder(ComponentKey.parse(component), new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(objects)
+                .build();
     }
 
     private static Command stop(String component, long seq) {
-        return new Command(ComponentKey.parse(component), new Stamp(7, seq), seq, Command.Action.Stop, 0, List.of());
+        return Command.builder(ComponentKey.parse(component), new Stamp(7, seq), seq, Command.Action.Stop)
+                .build();
     }
 
     /** Returns a ConfigMap, or a Deployment if the name starts with a capital letter. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.data.kubernetes.KubeDataCluster;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
@@ -50,7 +51,8 @@ final class DataClusterFixture {
                 new OwnershipLabeler("qonnect"),
                 ExclusiveComponentWriteGuard.ALWAYS,
                 threads.clock(),
-                Duration.ZERO);
+                Duration.ZERO,
+                KubeDataCluster.DEFAULT_IMAGE);
         AgentLoop agent = new AgentLoop(reconciler, threads, reports, threads.clock(), Duration.ofMinutes(1));
         agent.remember(api.inventories());
         agent.onListed();
@@ -111,7 +113,12 @@ final class DataClusterFixture {
     static DataTask task(DataTask.Kind kind, long stay) {
         List<Snapshot> snapshots =
                 kind.fillsClaims() ? List.of(new Snapshot(SNAPSHOT, Map.of(CLAIM, CHECKSUM), 4096)) : List.of();
-        return new DataTask(kind, stay, "store", "20260101-000000-000-1", 1, snapshots, List.of());
+        return DataTask.builder(kind, stay)
+                .store("store")
+                .transfer("20260101-000000-000-1")
+                .round(1)
+                .snapshots(snapshots)
+                .build();
     }
 
     void pass(Duration time) {

@@ -112,8 +112,12 @@ class DataDestinationTest {
     @ParameterizedTest
     @CsvSource({"5f1c0a2b, ../etc", "5f1c0a2b, others", "latest, data-db-0"})
     void refusesASnapshotThatTheSourceHasMadeUp(String id, String claim) {
-        cluster.stop(new DataTask(
-                DataTask.Kind.Prefill, 2, "store", "1", 1, List.of(new Snapshot(id, Map.of(claim, ""), 1)), List.of()));
+        cluster.stop(DataTask.builder(DataTask.Kind.Prefill, 2)
+                .store("store")
+                .transfer("1")
+                .round(1)
+                .snapshots(List.of(new Snapshot(id, Map.of(claim, ""), 1)))
+                .build());
 
         assertThat(cluster.result().failure()).contains("does not fit");
         assertThat(cluster.claims()).isEmpty();

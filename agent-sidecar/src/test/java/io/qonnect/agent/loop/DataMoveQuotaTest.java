@@ -53,16 +53,22 @@ class DataMoveQuotaTest {
     }
 
     private Command stop(DataTask task) {
-        return new Command(DATABASE, new Stamp(7, ++seq), 1, Command.Action.Stop, 0, null, List.of(), false)
-                .withData(task)
-                .withDataObjects(List.of(db));
+        return Command.builder(DATABASE, new Stamp(7, ++seq), 1, Command.Action.Stop)
+                .data(task)
+                .dataObjects(List.of(db))
+                .build();
     }
 
     private Command prefill(String... claims) {
         List<Snapshot> snapshots = Stream.of(claims)
                 .map(claim -> new Snapshot("0123abcd", Map.of(claim, ""), 1000))
                 .toList();
-        return stop(new DataTask(DataTask.Kind.Prefill, 2, "keys", "move", 1, snapshots, List.of()));
+        return stop(DataTask.builder(DataTask.Kind.Prefill, 2)
+                .store("keys")
+                .transfer("move")
+                .round(1)
+                .snapshots(snapshots)
+                .build());
     }
 
     private void runDatabase(DataTask task) {
@@ -138,7 +144,11 @@ class DataMoveQuotaTest {
         cluster.make(Manifests.boundClaim("data-db-0"));
         assertHard(5, "4201m", "4225Mi", "1024Mi", 1);
 
-        cluster.send(stop(new DataTask(DataTask.Kind.Save, 1, "keys", "move", 2, List.of(), List.of())));
+        cluster.send(stop(DataTask.builder(DataTask.Kind.Save, 1)
+                .store("keys")
+                .transfer("move")
+                .round(2)
+                .build()));
         assertHard(3, "2201m", "2177Mi", "1024Mi", 1);
 
         cluster.send(stop(DataTask.cleanUp(DataTask.Kind.Release)));
@@ -149,7 +159,11 @@ class DataMoveQuotaTest {
     void keepsTheJobsOffNodesThatAreReservedForOthers() {
         runDatabase(DataTask.keep(0, "keys", List.of()));
         cluster.make(Manifests.boundClaim("data-db-0"));
-        runDatabase(new DataTask(DataTask.Kind.Seed, 1, "keys", "move", 1, List.of(), List.of()));
+        runDatabase(DataTask.builder(DataTask.Kind.Seed, 1)
+                .store("keys")
+                .transfer("move")
+                .round(1)
+                .build());
 
         assertThat(moverPod().path("tolerations"))
                 .contains(
@@ -181,7 +195,11 @@ class DataMoveQuotaTest {
         cluster.make(Manifests.object("v1", "ResourceQuota", "house", "spec: {hard: {limits.memory: 8Gi}}"));
         runDatabase(DataTask.keep(0, "keys", List.of()));
         cluster.make(Manifests.boundClaim("data-db-0"));
-        runDatabase(new DataTask(DataTask.Kind.Seed, 1, "keys", "move", 1, List.of(), List.of()));
+        runDatabase(DataTask.builder(DataTask.Kind.Seed, 1)
+                .store("keys")
+                .transfer("move")
+                .round(1)
+                .build());
 
         assertThat(moverPod().at("/containers/0/resources"))
                 .isEqualTo(Manifests.yaml("requests: {cpu: '0', memory: '0'}, limits: {memory: '1073741824'}"));

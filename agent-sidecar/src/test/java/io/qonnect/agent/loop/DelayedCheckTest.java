@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.CopyDetails;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ class DelayedCheckTest {
             threads,
             threads.clock(),
             reports,
-            new NodeReporter(new ObservedCluster(), threads, reports, threads.clock()),
+            new NodeReporter(new ObservedCluster(Clock.systemUTC()), threads, reports, threads.clock()),
             key -> checks.add(threads.clock().millis()),
             (key, redactor) -> CopyDetails.NONE);
 

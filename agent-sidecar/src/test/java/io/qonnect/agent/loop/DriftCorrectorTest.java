@@ -326,7 +326,10 @@ class DriftCorrectorTest {
     }
 
     private static Command command(long seq, Command.Action action, JsonNode... objects) {
-        return new Command(WEB, new Stamp(7, seq), 1, action, 1, List.of(objects));
+        return Command.builder(WEB, new Stamp(7, seq), 1, action)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
     }
 
     private static JsonNode object(ObjectRef ref) {

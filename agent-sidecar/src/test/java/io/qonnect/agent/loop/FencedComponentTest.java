@@ -67,14 +67,10 @@ class FencedComponentTest {
                 .withObject("/labels")
                 .put(Command.EXCLUSIVE, "true");
         object.withObject("/spec").put("replicas", 2);
-        return new Command(
-                WEB,
-                new Stamp(7, seq),
-                1,
-                Command.Action.Run,
-                2,
-                new ReportPosition("agent", seq),
-                List.of(object),
-                false);
+        return Command.builder(WEB, new Stamp(7, seq), 1, Command.Action.Run)
+                .replicas(2)
+                .lastReport(new ReportPosition("agent", seq))
+                .objects(List.of(object))
+                .build();
     }
 }

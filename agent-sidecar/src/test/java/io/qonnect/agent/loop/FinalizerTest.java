@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.observe.TestPods;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
@@ -107,7 +108,7 @@ class FinalizerTest {
     @Test
     void namesARemainingPodAfterAMinute() {
         api.deletedByOthers(HELD);
-        PodView pod = new PodView(
+        PodView pod = TestPods.pod(
                 OwnershipLabeler.owner(WEB), "web-1", "n1", "web", "", Resources.ZERO, false, true, true, null);
         loop.watched().pod(pod);
         loop.onCommand(command(2, Command.Action.Stop));
@@ -131,7 +132,10 @@ class FinalizerTest {
 
     private static Command command(long seq, Command.Action action) {
         List<JsonNode> objects = action == Command.Action.Run ? List.of(config("first"), config("second")) : List.of();
-        return new Command(WEB, new Stamp(7, seq), 1, action, 1, objects);
+        return Command.builder(WEB, new Stamp(7, seq), 1, action)
+                .replicas(1)
+                .objects(objects)
+                .build();
     }
 
     private static ObjectNode config(String name) {

@@ -146,7 +146,10 @@ class FinishedJobTest {
         ObjectNode job = object(JOB);
         job.withObject("/metadata/annotations").put(Command.MANIFEST_HASH_ANNOTATION, wished);
         job.withObject("/spec/template").put("text", text);
-        return new Command(MIGRATION, new Stamp(7, seq), generation, Command.Action.Run, 1, List.of(job));
+        return Command.builder(MIGRATION, new Stamp(7, seq), generation, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(job))
+                .build();
     }
 
     /**
@@ -183,7 +186,8 @@ class FinishedJobTest {
     /** A Job that was stopped must run again, because it may not have completed, and its results may be lost. */
     @Test
     void runsAgainAfterItWasStopped() {
-        loop.onCommand(new Command(MIGRATION, new Stamp(7, 2), 1, Command.Action.Stop, 0, List.of()));
+        loop.onCommand(Command.builder(MIGRATION, new Stamp(7, 2), 1, Command.Action.Stop)
+                .build());
         assertThat(api.find(JOB)).isEmpty();
 
         loop.onCommand(run(3, 1, "v1"));
@@ -199,7 +203,7 @@ class FinishedJobTest {
         Command command = plain.withObjects(
                 Stream.concat(plain.objects().stream(), Stream.of(secret)).toList());
         loop.onCommand(command);
-        seen(false, new HealthIssue("BackoffLimitExceeded", "migrate: hunter22 is wrong", true));
+        seen(false, HealthIssue.lasting("BackoffLimitExceeded", "migrate: hunter22 is wrong"));
         gone();
 
         loop = AgentFixture.started(api, threads, reports);
@@ -212,7 +216,7 @@ class FinishedJobTest {
     /** {@code ttlSecondsAfterFinished} also deletes failed Jobs, so the agent must remember the failure. */
     @Test
     void staysFailedWhenTheClusterDeletesIt() {
-        seen(false, new HealthIssue("BackoffLimitExceeded", "migrate: it failed", true));
+        seen(false, HealthIssue.lasting("BackoffLimitExceeded", "migrate: it failed"));
         assertThat(last().condition()).isEqualTo(CopyCondition.Failed);
         gone();
         assertThat(last().condition()).isEqualTo(CopyCondition.Failed);
@@ -276,7 +280,21 @@ class FinishedJobTest {
         ObjectOwner owner = OwnershipLabeler.owner(MIGRATION);
         loop.watched()
                 .workload(new WorkloadView(
-                        JOB, owner, stamp, false, true, wanted, 0, 0, 0, 0, complete, "", false, failure));
+                        JOB,
+                        owner,
+                        stamp,
+                        false,
+                        true,
+                        wanted,
+                        0,
+                        0,
+                        0,
+                        0,
+                        complete,
+                        "",
+                        false,
+                        failure,
+                        WorkloadView.Stage.Normal));
         loop.onChanged(owner);
         threads.pass(1_000);
     }
@@ -296,7 +314,10 @@ class FinishedJobTest {
         ObjectNode job = object(JOB);
         job.putObject("spec").put("text", text);
         List<JsonNode> objects = List.of(object(CONFIG), job);
-        return new Command(MIGRATION, new Stamp(7, seq), generation, Command.Action.Run, 1, objects);
+        return Command.builder(MIGRATION, new Stamp(7, seq), generation, Command.Action.Run)
+                .replicas(1)
+                .objects(objects)
+                .build();
     }
 
     private static ObjectNode object(ObjectRef ref) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.qonnect.agent.inventory.AppInventory;
-import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.name.AppKey;
@@ -28,7 +28,7 @@ class InventoryCacheTest {
     private final InMemoryMemberApi api = new InMemoryMemberApi();
     private final ThreadedAgentTaskExecutor threads = new ThreadedAgentTaskExecutor(4);
     private final InventoryCache cache =
-            new InventoryCache(new ComponentReconciler(api, new OwnershipLabeler("qonnect")), threads);
+            new InventoryCache(TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect")), threads);
 
     @AfterEach
     void stop() {

@@ -100,14 +100,19 @@ final class Manifests {
     }
 
     static Command run(ComponentKey component, long seq, long generation, JsonNode... objects) {
-        return new Command(component, new Stamp(7, seq), generation, Command.Action.Run, 1, List.of(objects));
+        return Command.builder(component, new Stamp(7, seq), generation, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
     }
 
     static Command moveAway(long seq) {
-        return new Command(WEB, new Stamp(7, seq), seq, Command.Action.Stop, 0, null, List.of(), false);
+        return Command.builder(WEB, new Stamp(7, seq), seq, Command.Action.Stop).build();
     }
 
     static Command delete(ComponentKey component, long seq) {
-        return new Command(component, new Stamp(7, seq), seq, Command.Action.Stop, 0, null, List.of(), true);
+        return Command.builder(component, new Stamp(7, seq), seq, Command.Action.Stop)
+                .permanent(true)
+                .build();
     }
 }

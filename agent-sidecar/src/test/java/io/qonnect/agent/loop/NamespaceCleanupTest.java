@@ -44,7 +44,10 @@ class NamespaceCleanupTest {
         config.putObject("metadata").put("name", "web").put("namespace", "shared");
         boolean stops = action == Command.Action.Stop;
         List<JsonNode> objects = stops ? List.of() : List.of(config);
-        return new Command(
-                ComponentKey.parse("shared/shop/web"), new Stamp(7, seq), 1, action, 1, null, objects, stops);
+        return Command.builder(ComponentKey.parse("shared/shop/web"), new Stamp(7, seq), 1, action)
+                .replicas(1)
+                .objects(objects)
+                .permanent(stops)
+                .build();
     }
 }

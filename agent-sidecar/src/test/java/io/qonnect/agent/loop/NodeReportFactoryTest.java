@@ -8,6 +8,7 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ class NodeReportFactoryTest {
 
     private static NodeReport report(Map<String, String> labels) {
         NodeView node = new NodeView("a", true, true, Resources.ZERO, labels, 0, List.of());
-        return NodeReportFactory.of(node, new ObservedCluster(), OptionalDouble.empty(), NOW);
+        return NodeReportFactory.of(node, new ObservedCluster(Clock.systemUTC()), OptionalDouble.empty(), NOW);
     }
 
     @Test

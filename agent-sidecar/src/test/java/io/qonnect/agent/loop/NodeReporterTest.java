@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.kb.cluster.Resources;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class NodeReporterTest {
     private final SimulatedThreads threads = new SimulatedThreads();
     private final RecordedReports reports = new RecordedReports();
-    private final NodeReporter nodes = new NodeReporter(new ObservedCluster(), threads, reports, threads.clock());
+    private final NodeReporter nodes =
+            new NodeReporter(new ObservedCluster(Clock.systemUTC()), threads, reports, threads.clock());
 
     @Test
     void mergesManyChangesIntoOneReportPerNode() {

@@ -65,8 +65,10 @@ class ObjectOwnershipTransferTest {
         loop.onCommand(run("old", 1, service("db")));
         loop.onCommand(run("db", 2, service("db")));
 
-        loop.onCommand(
-                new Command(SHOP.component("old"), new Stamp(7, 3), 1, Command.Action.Run, 1, List.of(service("db"))));
+        loop.onCommand(Command.builder(SHOP.component("old"), new Stamp(7, 3), 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(service("db")))
+                .build());
 
         assertThat(OwnershipLabeler.ownerOf(live(service("db"))).component()).isEqualTo("db");
     }
@@ -80,8 +82,10 @@ class ObjectOwnershipTransferTest {
         loop.onCommand(run("old", 1, service("db")));
         loop.onCommand(run("db", 3, service("db")));
 
-        loop.onCommand(
-                new Command(SHOP.component("old"), new Stamp(7, 4), 2, Command.Action.Run, 1, List.of(service("db"))));
+        loop.onCommand(Command.builder(SHOP.component("old"), new Stamp(7, 4), 2, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(service("db")))
+                .build());
 
         assertThat(OwnershipLabeler.ownerOf(live(service("db"))).component()).isEqualTo("db");
     }
@@ -94,8 +98,10 @@ class ObjectOwnershipTransferTest {
         loop.onCommand(stop("old", 4, Command.Action.Stop, false));
         threads.pass(5_000);
 
-        loop.onCommand(
-                new Command(SHOP.component("old"), new Stamp(7, 5), 4, Command.Action.Run, 1, List.of(service("db"))));
+        loop.onCommand(Command.builder(SHOP.component("old"), new Stamp(7, 5), 4, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(service("db")))
+                .build());
 
         assertThat(exists(service("db"))).isTrue();
     }
@@ -249,22 +255,20 @@ class ObjectOwnershipTransferTest {
 
     @Test
     void saysThatNothingWasAdopted() {
-        loop.onCommand(new Command(
-                SHOP.component("web"),
-                new Stamp(7, 1),
-                1,
-                Command.Action.Run,
-                1,
-                null,
-                List.of(service("web")),
-                false,
-                true));
+        loop.onCommand(Command.builder(SHOP.component("web"), new Stamp(7, 1), 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(service("web")))
+                .adopt(true)
+                .build());
 
         assertThat(last("web").reason()).isEqualTo(Command.NOTHING_ADOPTED);
     }
 
     private static Command run(String component, long seq, JsonNode... objects) {
-        return new Command(SHOP.component(component), new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(objects));
+        return Command.builder(SHOP.component(component), new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
     }
 
     private static Command sharing(String component, long seq, JsonNode shared) {
@@ -272,7 +276,9 @@ class ObjectOwnershipTransferTest {
     }
 
     private static Command stop(String component, long seq, Command.Action action, boolean forGood) {
-        return new Command(SHOP.component(component), new Stamp(7, seq), seq, action, 0, null, List.of(), forGood);
+        return Command.builder(SHOP.component(component), new Stamp(7, seq), seq, action)
+                .permanent(forGood)
+                .build();
     }
 
     private boolean exists(JsonNode manifest) {

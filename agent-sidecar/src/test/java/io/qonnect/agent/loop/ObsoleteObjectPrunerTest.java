@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.observe.ObjectOwner;
-import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
+import io.qonnect.agent.observe.TestPods;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -74,10 +74,10 @@ class ObsoleteObjectPrunerTest {
 
     @Test
     void keepsTheOldDeploymentIfNodesAreFull() {
-        HealthIssue issue = new HealthIssue("Unschedulable", "Insufficient cpu", false);
+        HealthIssue issue = HealthIssue.temporary("Unschedulable", "Insufficient cpu");
         loop.watched().workload(workload(NEW, 2, 0));
         loop.watched().replicaSet(new ReplicaSetView("shop", "new-1", "new", "1"));
-        loop.watched().pod(new PodView(OWNER, "new-1-a", "", "new-1", "", Resources.ZERO, false, false, false, issue));
+        loop.watched().pod(TestPods.pod(OWNER, "new-1-a", "", "new-1", "", Resources.ZERO, false, false, false, issue));
         loop.onChanged(OWNER);
         threads.pass(3_600_000);
         assertThat(isThere(OLD)).isTrue();
@@ -106,7 +106,8 @@ class ObsoleteObjectPrunerTest {
 
     @Test
     void removesEverythingWhenStopped() {
-        loop.onCommand(new Command(WEB, new Stamp(7, 3), 3, Command.Action.Stop, 0, List.of()));
+        loop.onCommand(
+                Command.builder(WEB, new Stamp(7, 3), 3, Command.Action.Stop).build());
 
         assertThat(isThere(OLD)).isFalse();
         assertThat(isThere(NEW)).isFalse();
@@ -145,14 +146,32 @@ class ObsoleteObjectPrunerTest {
 
     private static WorkloadView workload(ObjectRef ref, long seq, int ready) {
         String stamp = new Stamp(7, seq).text();
-        return new WorkloadView(ref, OWNER, stamp, false, true, 1, 1, 1, ready, ready, false, "1", false, null);
+        return new WorkloadView(
+                ref,
+                OWNER,
+                stamp,
+                false,
+                true,
+                1,
+                1,
+                1,
+                ready,
+                ready,
+                false,
+                "1",
+                false,
+                null,
+                WorkloadView.Stage.Normal);
     }
 
     private static Command run(ComponentKey component, long seq, ObjectRef... refs) {
         List<JsonNode> objects = Arrays.stream(refs)
                 .<JsonNode>map(ObsoleteObjectPrunerTest::object)
                 .toList();
-        return new Command(component, new Stamp(7, seq), seq, Command.Action.Run, 1, objects);
+        return Command.builder(component, new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(objects)
+                .build();
     }
 
     private static ObjectNode object(ObjectRef ref) {

@@ -34,7 +34,21 @@ class RefusedWishTest {
         run(1);
         loop.watched()
                 .workload(new WorkloadView(
-                        DEPLOYMENT, OWNER, "7.1", false, true, 2, 2, 2, 2, 2, false, "1", false, null));
+                        DEPLOYMENT,
+                        OWNER,
+                        "7.1",
+                        false,
+                        true,
+                        2,
+                        2,
+                        2,
+                        2,
+                        2,
+                        false,
+                        "1",
+                        false,
+                        null,
+                        WorkloadView.Stage.Normal));
         loop.onChanged(OWNER);
 
         api.refuse(new ApiFailure(422, "Invalid", "spec.template is wrong"));
@@ -53,6 +67,9 @@ class RefusedWishTest {
         object.put("apiVersion", "apps/v1").put("kind", "Deployment");
         object.putObject("metadata").put("name", "web").put("namespace", "shop");
         object.putObject("spec").put("revisionHistoryLimit", seq);
-        loop.onCommand(new Command(WEB, new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(object)));
+        loop.onCommand(Command.builder(WEB, new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(object))
+                .build());
     }
 }

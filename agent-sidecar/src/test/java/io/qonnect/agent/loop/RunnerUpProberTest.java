@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.link.RunnerUpProber;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.RunnerUp;
@@ -72,7 +73,7 @@ class RunnerUpProberTest {
 
     private void peers(String... clusters) {
         prober.setPeers(Stream.of(clusters)
-                .map(cluster -> new ProbePeers.Peer(cluster, "pod addresses", "192.0.2.1", 7946))
+                .map(cluster -> TestRecords.peer(cluster, "pod addresses", "192.0.2.1", 7946))
                 .toList());
     }
 
@@ -85,7 +86,7 @@ class RunnerUpProberTest {
         return new Links(
                 APP,
                 stamp,
-                List.of(new ServiceRoute("api", "api", planned, "")),
+                List.of(TestRecords.route("api", "api", planned, "")),
                 objects,
                 List.of(),
                 List.of(new RunnerUp(

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObservedCluster;
-import io.qonnect.agent.observe.PodView;
+import io.qonnect.agent.observe.TestPods;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -22,10 +23,10 @@ class RunningPodCounterTest {
     private static final ObjectRef AUTOSCALER =
             new ObjectRef("autoscaling/v2", "HorizontalPodAutoscaler", "shop", "web");
 
-    private final ObservedCluster observed = new ObservedCluster();
+    private final ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
 
     private void pod(String name, String revision, long millicores, boolean deleting) {
-        observed.pod(new PodView(
+        observed.pod(TestPods.pod(
                 OwnershipLabeler.owner(WEB),
                 name,
                 "node",
@@ -39,8 +40,11 @@ class RunningPodCounterTest {
     }
 
     private @Nullable Resources counted(int wanted, ObjectRef... objects) {
-        ComponentReport report =
-                new ComponentReport(WEB, new Stamp(1, 1), 1, CopyCondition.Available, true, wanted, wanted, null, null);
+        ComponentReport report = ComponentReport.builder(WEB, new Stamp(1, 1), 1, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(wanted)
+                .wantedReplicas(wanted)
+                .build();
         return RunningPodCounter.withRequests(report, List.of(objects), observed)
                 .requests();
     }

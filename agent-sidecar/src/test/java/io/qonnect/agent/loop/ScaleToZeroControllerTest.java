@@ -47,7 +47,10 @@ class ScaleToZeroControllerTest {
                         .orElseThrow()
                         .value())
                 .toList();
-        return new Command(WEB, new Stamp(1, generation), generation, Command.Action.Run, 1, objects);
+        return Command.builder(WEB, new Stamp(1, generation), generation, Command.Action.Run)
+                .replicas(1)
+                .objects(objects)
+                .build();
     }
 
     private void run(Command next) {
@@ -83,7 +86,8 @@ class ScaleToZeroControllerTest {
                         false,
                         "",
                         false,
-                        failure));
+                        failure,
+                        WorkloadView.Stage.Normal));
         loop.onChanged(OWNER);
         threads.pass(3_000);
     }
@@ -180,7 +184,7 @@ class ScaleToZeroControllerTest {
     void reportsAFaultAtOnceWhileItWakes() {
         proveAndSleep();
 
-        pods(1, 0, new HealthIssue("FailedCreate", "exceeded quota", false));
+        pods(1, 0, HealthIssue.temporary("FailedCreate", "exceeded quota"));
 
         assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);
         assertThat(last().reason()).isEqualTo("FailedCreate");

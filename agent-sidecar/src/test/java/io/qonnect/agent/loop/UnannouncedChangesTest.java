@@ -14,10 +14,10 @@ import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Instant;
@@ -42,7 +42,10 @@ class UnannouncedChangesTest {
                 .put("apiVersion", ref.apiVersion())
                 .put("kind", ref.kind());
         object.putObject("metadata").put("name", ref.name()).put("namespace", ref.namespace());
-        loop.onCommand(new Command(METER, STAMP, 1, Command.Action.Run, 1, List.of(object)));
+        loop.onCommand(Command.builder(METER, STAMP, 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(object))
+                .build());
         ObjectOwner owner = OwnershipLabeler.owner(METER);
         loop.watched()
                 .object(new ObjectView(
@@ -107,11 +110,11 @@ class UnannouncedChangesTest {
                 new ObjectRef("batch/v1", "CronJob", "shop", "bill"),
                 new CronJobView(true, Instant.EPOCH, null, List.of(), false));
         assertThat(last().workOrNone().schedules())
-                .containsExactly(new BatchJobStatus.Schedule("bill", false, null, Instant.EPOCH));
+                .containsExactly(TestRecords.schedule("bill", false, null, Instant.EPOCH));
 
         threads.pass(2_500);
         assertThat(last().workOrNone().schedules())
-                .containsExactly(new BatchJobStatus.Schedule("bill", true, null, Instant.EPOCH));
+                .containsExactly(TestRecords.schedule("bill", true, null, Instant.EPOCH));
         threads.pass(ComponentReporter.DETAILS_DELAY.toMillis());
         assertThat(threads.idle()).isTrue();
     }

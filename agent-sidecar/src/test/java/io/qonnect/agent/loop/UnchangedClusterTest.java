@@ -39,14 +39,30 @@ class UnchangedClusterTest {
         ObjectNode web = Json.mapper().createObjectNode();
         web.put("apiVersion", "apps/v1").put("kind", "Deployment");
         web.putObject("metadata").put("name", "web").put("namespace", "shop");
-        return new Command(
-                WEB, new Stamp(7, seq), 1, action, 1, action == Command.Action.Run ? List.of(web) : List.of());
+        return Command.builder(WEB, new Stamp(7, seq), 1, action)
+                .replicas(1)
+                .objects(action == Command.Action.Run ? List.of(web) : List.of())
+                .build();
     }
 
     private void seen(boolean deleting, @Nullable HealthIssue issue) {
         loop.watched()
                 .workload(new WorkloadView(
-                        DEPLOYMENT, OWNER, "7.1", deleting, true, 1, 1, 1, 1, 1, false, "", false, issue));
+                        DEPLOYMENT,
+                        OWNER,
+                        "7.1",
+                        deleting,
+                        true,
+                        1,
+                        1,
+                        1,
+                        1,
+                        1,
+                        false,
+                        "",
+                        false,
+                        issue,
+                        WorkloadView.Stage.Normal));
         loop.onChanged(OWNER);
     }
 
@@ -93,7 +109,7 @@ class UnchangedClusterTest {
         loop.onCommand(command(1, Command.Action.Run));
         api.holdDeleted(DEPLOYMENT);
         loop.onCommand(command(2, Command.Action.Run));
-        HealthIssue held = new HealthIssue("Terminating", "Deployment shop/web is held by example.com/hold", false);
+        HealthIssue held = HealthIssue.temporary("Terminating", "Deployment shop/web is held by example.com/hold");
         seen(true, held);
 
         threads.pass(1_000);

@@ -2,6 +2,7 @@ package io.qonnect.agent.loop;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.data.kubernetes.KubeDataCluster;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
@@ -58,7 +59,12 @@ final class WatchedCluster {
     private AgentLoop newAgent() {
         AgentLoop agent = new AgentLoop(
                 new ComponentReconciler(
-                        api, LABELS, ExclusiveComponentWriteGuard.ALWAYS, threads.clock(), claimRetention),
+                        api,
+                        LABELS,
+                        ExclusiveComponentWriteGuard.ALWAYS,
+                        threads.clock(),
+                        claimRetention,
+                        KubeDataCluster.DEFAULT_IMAGE),
                 threads,
                 reports,
                 threads.clock(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.link.MultiClusterServiceState;
 import io.qonnect.agent.link.ReachabilityProber;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
@@ -54,7 +55,7 @@ class WayProberTest {
     private void accept(String object) {
         JsonNode json = Json.tryRead(object.replace('\'', '"').getBytes(StandardCharsets.UTF_8), JsonNode.class)
                 .orElseThrow();
-        ways.accept(new Links(SHOP, new Stamp(1, ++seq), List.of(), List.of(json)));
+        ways.accept(TestRecords.links(SHOP, new Stamp(1, ++seq), List.of(), List.of(json)));
     }
 
     private void leadTo(boolean balancer, String protocol, String... addresses) {
@@ -141,7 +142,7 @@ class WayProberTest {
     @Test
     void staleLinksDoNotComeBackWithAResult() {
         leadTo(true, "TCP", NEW);
-        ways.accept(new Links(SHOP, new Stamp(0, 9), List.of(), List.of()));
+        ways.accept(TestRecords.links(SHOP, new Stamp(0, 9), List.of(), List.of()));
         threads.pass(10);
 
         assertThat(called()).containsExactly(NEW);

@@ -7,6 +7,7 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,16 +19,19 @@ class JobCompletionEvaluatorTest {
     private static final ObjectRef CONFIG = new ObjectRef("v1", "ConfigMap", "shop", "migrate");
     private static final ObjectRef CLAIM = new ObjectRef("v1", "PersistentVolumeClaim", "shop", "migrate");
 
-    private final ObservedCluster observed = new ObservedCluster();
+    private final ObservedCluster observed = new ObservedCluster(Clock.systemUTC());
 
     private void job(boolean complete) {
         ObjectOwner owner = new ObjectOwner("shop", "shop", "migration");
-        observed.workload(new WorkloadView(JOB, owner, "7.1", false, true, 0, 0, 0, 0, 0, complete, "", false, null));
+        observed.workload(new WorkloadView(
+                JOB, owner, "7.1", false, true, 0, 0, 0, 0, 0, complete, "", false, null, WorkloadView.Stage.Normal));
     }
 
     private boolean isDone(CopyCondition condition, List<ObjectRef> objects) {
-        ComponentReport report = new ComponentReport(
-                ComponentKey.parse("shop/shop/migration"), new Stamp(7, 1), 1, condition, true, 0, 0, null, null);
+        ComponentReport report = ComponentReport.builder(
+                        ComponentKey.parse("shop/shop/migration"), new Stamp(7, 1), 1, condition)
+                .podsScheduled(true)
+                .build();
         return JobCompletionEvaluator.withCompletion(report, objects, objects, observed)
                 .completed();
     }
@@ -49,7 +53,8 @@ class JobCompletionEvaluatorTest {
     @Test
     void forgetsTheJobsOfACronJob() {
         ObjectOwner owner = new ObjectOwner("shop", "shop", "migration");
-        observed.workload(new WorkloadView(JOB, owner, "", false, true, 0, 0, 0, 0, 0, true, "", false, null));
+        observed.workload(new WorkloadView(
+                JOB, owner, "", false, true, 0, 0, 0, 0, 0, true, "", false, null, WorkloadView.Stage.Normal));
 
         assertThat(observed.workloadGone(JOB)).isNotNull();
         assertThat(observed.finished(JOB)).isNull();

@@ -31,7 +31,7 @@ class AtomicUpdateTest {
     private static final String UNTOUCHED = "; nothing was changed, and the previous version keeps running";
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void changesNothingIfOneObjectIsRefused() {
@@ -236,6 +236,10 @@ class AtomicUpdateTest {
                         .orElseThrow()
                         .value())
                 .toList();
-        return new Command(SHOP, new Stamp(7, seq), seq, Command.Action.Run, 1, position, manifests, false);
+        return Command.builder(SHOP, new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .lastReport(position)
+                .objects(manifests)
+                .build();
     }
 }

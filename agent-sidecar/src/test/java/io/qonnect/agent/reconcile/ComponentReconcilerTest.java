@@ -26,7 +26,7 @@ class ComponentReconcilerTest {
     private static final ComponentKey REVIEWS = ComponentKey.parse("shop/shop/reviews");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void writesTheInventoryBeforeTheFirstObject() {
@@ -103,7 +103,7 @@ class ComponentReconcilerTest {
         api.allowed.add("shop");
         act(run(1, "Service", "Deployment"));
         api.allowed.clear();
-        ComponentReconciler next = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+        ComponentReconciler next = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
         ObjectRef service = ObjectRef.of(object("Service"));
 
         api.deletedByOthers(service);
@@ -399,7 +399,7 @@ class ComponentReconcilerTest {
         for (int failing = 1; failing <= writes; failing++) {
             InMemoryMemberApi other = new InMemoryMemberApi();
             other.failWrite = failing;
-            ComponentReconciler again = new ComponentReconciler(other, new OwnershipLabeler("qonnect"));
+            ComponentReconciler again = TestReconcilers.reconciler(other, new OwnershipLabeler("qonnect"));
             Command command = run(1, "Service", "Deployment");
 
             CommandOutcome first = again.reconcile(command, other.inventory(REVIEWS.application()));
@@ -448,11 +448,15 @@ class ComponentReconcilerTest {
     }
 
     private static Command run(long seq, ObjectNode... objects) {
-        return new Command(REVIEWS, new Stamp(7, seq), 3, Command.Action.Run, 1, List.of(objects));
+        return Command.builder(REVIEWS, new Stamp(7, seq), 3, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
     }
 
     private static Command stop(long seq) {
-        return new Command(REVIEWS, new Stamp(7, seq), 3, Command.Action.Stop, 0, List.of());
+        return Command.builder(REVIEWS, new Stamp(7, seq), 3, Command.Action.Stop)
+                .build();
     }
 
     private static ObjectNode autoscaler(String apiVersion) {

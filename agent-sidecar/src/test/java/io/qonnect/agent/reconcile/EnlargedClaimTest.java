@@ -23,7 +23,7 @@ class EnlargedClaimTest {
     private static final ObjectRef DATABASE = new ObjectRef("apps/v1", "Deployment", "shop", "db");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void keepsItsSizeWhenANewerCommandComes() {
@@ -111,7 +111,10 @@ class EnlargedClaimTest {
     }
 
     private CommandOutcome run(long seq, JsonNode... objects) {
-        Command command = new Command(DB, new Stamp(7, seq), 1, Command.Action.Run, 1, List.of(objects));
+        Command command = Command.builder(DB, new Stamp(7, seq), 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
         return reconciler.reconcile(command, api.inventory(DB.application()));
     }
 

@@ -32,7 +32,7 @@ class LocalCommandAdjusterTest {
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
     private final OwnershipLabeler labels = new OwnershipLabeler("qonnect");
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, labels);
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, labels);
 
     @ParameterizedTest
     @CsvSource({"apps/v1, Deployment, /spec/template", "batch/v1, CronJob, /spec/jobTemplate/spec/template"})
@@ -192,7 +192,10 @@ class LocalCommandAdjusterTest {
     }
 
     private static Command command(long seq, ObjectNode... objects) {
-        return new Command(WEB, new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(objects));
+        return Command.builder(WEB, new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
     }
 
     private JsonNode live(JsonNode object) {

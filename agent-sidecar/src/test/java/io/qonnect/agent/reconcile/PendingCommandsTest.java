@@ -13,7 +13,9 @@ class PendingCommandsTest {
     private final PendingCommands pending = new PendingCommands();
 
     private void add(String component, Action action, long seq) {
-        pending.add(new Command(AppKey.parse("shop").component(component), new Stamp(1, seq), 1, action, 1, List.of()));
+        pending.add(Command.builder(AppKey.parse("shop").component(component), new Stamp(1, seq), 1, action)
+                .replicas(1)
+                .build());
     }
 
     private List<String> drained() {

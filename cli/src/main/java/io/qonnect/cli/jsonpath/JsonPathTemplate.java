@@ -25,10 +25,6 @@ public final class JsonPathTemplate {
     private final TextLimit limit;
     private int position;
 
-    public JsonPathTemplate(String text) {
-        this(text, TextLimit.NONE);
-    }
-
     /** Reads a template, and throws a {@link RequestFailed} of the kind Usage if the text is none. */
     public JsonPathTemplate(String text, TextLimit limit) {
         this.limit = limit;

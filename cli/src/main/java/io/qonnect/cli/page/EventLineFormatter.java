@@ -11,7 +11,7 @@ import java.util.Objects;
 /** Formats an event as one line: time, severity, reason, source and message. */
 public final class EventLineFormatter {
     /** The fields of a line, as the columns by which events can be sorted. */
-    public static final ResourceListing<Event> COLUMNS = new ResourceListing<>(
+    public static final ResourceListing<Event> COLUMNS = ResourceListing.of(
             FederationView::events,
             Event::reason,
             List.of(

@@ -32,8 +32,9 @@ public record ResourceListing<T>(
         columns = List.copyOf(columns);
     }
 
-    ResourceListing(Function<FederationView, List<T>> items, Function<T, String> name, List<Column<T>> columns) {
-        this(items, name, columns, item -> List.of(), UnaryOperator.identity());
+    static <T> ResourceListing<T> of(
+            Function<FederationView, List<T>> items, Function<T, String> name, List<Column<T>> columns) {
+        return new ResourceListing<>(items, name, columns, item -> List.of(), UnaryOperator.identity());
     }
 
     /** Returns this listing with another source of its items. */
@@ -55,9 +56,6 @@ public record ResourceListing<T>(
             boolean wide,
             Function<T, List<String>> cells,
             @Nullable Function<T, @Nullable Number> amount) {
-        public Column(String title, boolean wide, Function<T, List<String>> cells) {
-            this(title, wide, cells, null);
-        }
 
         /** Returns this column for cells whose text does not show their order, such as 900 W and 1.2 kW. */
         Column<T> sortedBy(Function<T, @Nullable Number> number) {
@@ -67,12 +65,12 @@ public record ResourceListing<T>(
 
     /** Creates a column with one line per item. */
     static <T> Column<T> column(String title, Function<T, String> cell) {
-        return new Column<>(title, false, item -> List.of(cell.apply(item)));
+        return new Column<>(title, false, item -> List.of(cell.apply(item)), null);
     }
 
     /** Creates a column of the wide table with one line per item. */
     static <T> Column<T> wide(String title, Function<T, String> cell) {
-        return new Column<>(title, true, item -> List.of(cell.apply(item)));
+        return new Column<>(title, true, item -> List.of(cell.apply(item)), null);
     }
 
     /**

@@ -113,7 +113,7 @@ public final class ResourceListings {
             c -> List.of(orDash(c.reason())),
             ClusterStatus::withoutLastReport);
 
-    public static final ResourceListing<TenantStatus> TENANTS = new ResourceListing<>(
+    public static final ResourceListing<TenantStatus> TENANTS = ResourceListing.of(
             TenantStatus::all,
             t -> "tenant/" + t.tenant().namespace(),
             List.of(
@@ -138,7 +138,7 @@ public final class ResourceListings {
                                     .collect(Collectors.joining(" ")))),
                     wide("OWNER", t -> orDash(t.tenant().owner()))));
 
-    public static final ResourceListing<ClaimStatus> CLAIMS = new ResourceListing<>(
+    public static final ResourceListing<ClaimStatus> CLAIMS = ResourceListing.of(
             ClaimStatus::all,
             c -> "claim/" + c.application() + "/" + c.cluster() + "/" + DisplayFormatter.plain(c.claim()),
             List.of(
@@ -199,7 +199,7 @@ public final class ResourceListings {
      * @param leaseEpoch returns the epoch of the lead that holds the lease, see {@link LeadStatus#all}
      */
     public static ResourceListing<LeadStatus> leads(Function<FederationView, @Nullable Long> leaseEpoch) {
-        return new ResourceListing<>(
+        return ResourceListing.of(
                 view -> LeadStatus.all(view, leaseEpoch.apply(view)),
                 l -> QualifiedNames.lead(l.lead()),
                 List.of(
@@ -214,7 +214,7 @@ public final class ResourceListings {
     private static ResourceListing.Column<ComponentStatus> copies(
             String title, boolean wide, Function<ComponentRow, String> cell) {
         return new ResourceListing.Column<>(
-                title, wide, c -> ComponentRow.of(c).stream().map(cell).toList());
+                title, wide, c -> ComponentRow.of(c).stream().map(cell).toList(), null);
     }
 
     /** Returns the cluster of each component. Those of a spread component are joined by a plus, and sites are counted. */

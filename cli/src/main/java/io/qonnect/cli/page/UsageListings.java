@@ -31,7 +31,7 @@ public final class UsageListings {
             List<String> clusters,
             @JsonIgnore boolean hasSites) {}
 
-    public static final ResourceListing<AppUsage> APPS = new ResourceListing<>(
+    public static final ResourceListing<AppUsage> APPS = ResourceListing.of(
             view -> view.decisionState().decisions().entrySet().stream()
                     .filter(decided -> !decided.getValue().deleted())
                     .sorted(Map.Entry.comparingByKey())

@@ -116,7 +116,7 @@ public class ReleasedOutputTest {
         records.stream()
                 .map(record -> reported ? record : answerCommand(record))
                 .map(record -> Report.HEARTBEAT_KEY.equals(record.key())
-                        ? new TopicRecord(
+                        ? TopicRecord.withoutHeaders(
                                 record.topic(), record.partition(), record.offset(), end, record.key(), record.value())
                         : record)
                 .filter(record -> what.parts().stream().anyMatch(part -> part.has(record.topic())))
@@ -146,9 +146,13 @@ public class ReleasedOutputTest {
                 .mapToInt(object -> object.at("/spec/replicas").asInt())
                 .sum();
         CopyCondition condition = command.action() == Command.Action.Run ? CopyCondition.Available : CopyCondition.Gone;
-        ComponentReport report = new ComponentReport(
-                command.component(), command.stamp(), command.generation(), condition, true, pods, pods, null, null);
-        return new TopicRecord(
+        ComponentReport report = ComponentReport.builder(
+                        command.component(), command.stamp(), command.generation(), condition)
+                .podsScheduled(true)
+                .readyReplicas(pods)
+                .wantedReplicas(pods)
+                .build();
+        return TopicRecord.withoutHeaders(
                 Topics.reports(cluster.get()),
                 0,
                 record.offset(),
@@ -185,7 +189,7 @@ public class ReleasedOutputTest {
         for (JsonNode record : TopicDump.read(release)) {
             String value = record.path("payload").textValue();
             String topic = record.get("topic").asText();
-            records.add(new TopicRecord(
+            records.add(TopicRecord.withoutHeaders(
                     topic,
                     topic.equals(Topics.CLUSTER_PROFILES)
                             ? 0

@@ -26,7 +26,6 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
@@ -35,6 +34,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.ShopObjects;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
@@ -75,9 +75,9 @@ class ServerDryRunTest {
         placed("fog-cost", wish.generation());
 
         assertThat(outlook(details(Objective.energy).build()).places())
-                .containsExactly(new DryRunResult.Place("details", "fog-cost", "fog-cost"));
+                .containsExactly(new DryRunResult.Place("details", "fog-cost", "fog-cost", null, null));
         assertThat(outlook(details(Objective.performance).build()).places())
-                .containsExactly(new DryRunResult.Place("details", "fog-cost", "fog-performance"));
+                .containsExactly(new DryRunResult.Place("details", "fog-cost", "fog-performance", null, null));
     }
 
     @Test
@@ -124,7 +124,8 @@ class ServerDryRunTest {
         DryRunResult result = new ServerDryRun(DryRunSnapshot.of(view))
                 .run(admitted.wish(), admitted.givers())
                 .outlook();
-        assertThat(result.places()).containsExactly(new DryRunResult.Place("details", null, "fog-performance"));
+        assertThat(result.places())
+                .containsExactly(new DryRunResult.Place("details", null, "fog-performance", null, null));
         assertThat(result.deletions()).isEmpty();
     }
 
@@ -156,8 +157,12 @@ class ServerDryRunTest {
         List<Dependency> dependencies =
                 List.of(any.connectivity().get(0).withMaxLatency(new Dependency.Limit(20, "20 ms", false)));
         ApplicationSpec spec = new SpecBuilder()
-                .component(new ComponentSpec(
-                        any.name(), any.tiers(), 1, any.request(), any.affinity(), dependencies, any.manifests()))
+                .component(ComponentSpec.builder(any.name(), 1, any.request())
+                        .tiers(any.tiers())
+                        .affinity(any.affinity())
+                        .connectivity(dependencies)
+                        .manifests(any.manifests())
+                        .build())
                 .component(Bookinfo.component("ratings", Tier.edge))
                 .only(Objective.energy)
                 .build();
@@ -183,11 +188,12 @@ class ServerDryRunTest {
     }
 
     private void measured(Instant at) {
-        ProbePeers.Peer peer = new ProbePeers.Peer("edge-energy", "node ports", "10.0.0.1", 30000);
+        ProbePeers.Peer peer = TestRecords.peer("edge-energy", "node ports", "10.0.0.1", 30000);
         NetworkReport network = new NetworkReport(
                 ServiceEndpoints.NONE, List.of(), List.of(new NetworkReport.Connection(peer, 12.0, 0, null)));
         byte[] value = Json.bytes(Report.of("a", 3, network));
-        view.accept(new TopicRecord(Topics.reports("fog-cost"), 0, offset++, at.toEpochMilli(), "network", value));
+        view.accept(TopicRecord.withoutHeaders(
+                Topics.reports("fog-cost"), 0, offset++, at.toEpochMilli(), "network", value));
     }
 
     @Test
@@ -217,7 +223,7 @@ class ServerDryRunTest {
         assertThat(DryRunFormatter.text(service.preview(admitted).outlook())).doesNotContain("key");
 
         Keyring keys = Keyring.generate();
-        take(Topics.KEYS, SealingStatus.KEY, new SealingStatus(keys.newest(), keys.keyIds(), false, false));
+        take(Topics.KEYS, SealingStatus.KEY, TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, false));
 
         // none of these agents reports a key
         assertThat(DryRunFormatter.text(service.preview(admitted).outlook())).contains("no key");
@@ -237,8 +243,14 @@ class ServerDryRunTest {
         take(
                 reports,
                 "node/n",
-                Report.of("a", 1, new NodeReport("n", true, true, true, node, Resources.ZERO, Map.of(), Map.of())));
-        take(reports, "heartbeat", Report.of("a", 2, new Heartbeat(250, true, false, null)));
+                Report.of(
+                        "a",
+                        1,
+                        NodeReport.builder("n")
+                                .allocatable(node)
+                                .requested(Resources.ZERO)
+                                .build()));
+        take(reports, "heartbeat", Report.of("a", 2, Heartbeat.builder(250).build()));
     }
 
     private void placed(String cluster, long generation, String... objects) {
@@ -257,7 +269,7 @@ class ServerDryRunTest {
                                 .request(Bookinfo.REQUEST)
                                 .wasAvailable(true)
                                 .build()))
-                        .choices(List.of(new ClusterChoice("details", cluster, null, 1, List.of())))
+                        .choices(List.of(TestRecords.choice("details", cluster, null, 1, List.of())))
                         .objects(
                                 objects.length == 0
                                         ? List.of()
@@ -267,6 +279,6 @@ class ServerDryRunTest {
     }
 
     private void take(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, 0, key, Json.bytes(value)));
     }
 }

@@ -44,12 +44,13 @@ class JsonPathTemplateTest {
             <{.nothing}{.items[9]}{.kind[0]}>              | <>
             """)
     void printsWhatKubectlPrints(String template, String expected) {
-        assertThat(new JsonPathTemplate(template).render(LIST)).isEqualTo(expected);
+        assertThat(new JsonPathTemplate(template, TextLimit.NONE).render(LIST)).isEqualTo(expected);
     }
 
     @Test
     void translatesEscapesInStrings() {
-        assertThat(new JsonPathTemplate("{range .items[:2]}{.name}{\"\\t\"}{.cpu}{'\\n'}{end}").render(LIST))
+        assertThat(new JsonPathTemplate("{range .items[:2]}{.name}{\"\\t\"}{.cpu}{'\\n'}{end}", TextLimit.NONE)
+                        .render(LIST))
                 .isEqualTo("a\t4\nb\t16\n");
     }
 
@@ -69,7 +70,7 @@ class JsonPathTemplateTest {
                 "{.items[99999999999]}"
             })
     void refusesWhatIsNoTemplate(String template) {
-        assertThatThrownBy(() -> new JsonPathTemplate(template))
+        assertThatThrownBy(() -> new JsonPathTemplate(template, TextLimit.NONE))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining("{.items[*].metadata.name}");
     }
@@ -81,7 +82,8 @@ class JsonPathTemplateTest {
                 "{" + ".a".repeat(2000) + "}",
                 "x".repeat(100_000),
                 "{[?(" + "'a'b".repeat(1000) + ")]}")) {
-            assertThatThrownBy(() -> new JsonPathTemplate(template)).isInstanceOf(RequestFailed.class);
+            assertThatThrownBy(() -> new JsonPathTemplate(template, TextLimit.NONE))
+                    .isInstanceOf(RequestFailed.class);
         }
     }
 

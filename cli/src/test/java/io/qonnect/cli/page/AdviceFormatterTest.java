@@ -27,7 +27,7 @@ class AdviceFormatterTest {
             List.of("qonnect uncordon b"),
             null,
             new WhatIfAnswer(
-                    List.of(new WhatIfAnswer.Move(SHOP, "web", "a", "b", "Cost decides.")),
+                    List.of(new WhatIfAnswer.Move(SHOP, "web", "a", "b", "Cost decides.", null)),
                     List.of(),
                     List.of(),
                     List.of(),
@@ -36,7 +36,8 @@ class AdviceFormatterTest {
                     EstimatedConsumption.of("EUR", -1),
                     List.of(),
                     List.of(),
-                    null),
+                    null,
+                    List.of()),
             Instant.EPOCH);
 
     @Test

@@ -31,6 +31,7 @@ import io.qonnect.kb.decision.TrialMove;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.record.DeadLetter;
@@ -44,6 +45,7 @@ import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +125,7 @@ class AppDescriptionGoldenTest {
                 .generation(7)
                 .copies(List.of(copy("fog-energy", CopyState.Serving)))
                 .choices(List.of(placed("fog-energy")))
-                .moves(Map.of("details", new LastMove(AT, 25L, false)))
+                .moves(Map.of("details", new LastMove(AT, 25L, false, null)))
                 .trials(Map.of("details", trial))
                 .build();
         put(Topics.DECISIONS, decision);
@@ -151,7 +153,7 @@ class AppDescriptionGoldenTest {
 
     @Test
     void placementBeforeTheLogBeginsIsNoMove() {
-        decide(0, "WishChanged", new PendingComponent("other", Map.of("NotReady", 3), "other fits nowhere now."));
+        decide(0, "WishChanged", PendingComponent.of("other", Map.of("NotReady", 3), "other fits nowhere now."));
         decide(60, "Refresh", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
         assertThat(view.moves(Bookinfo.KEY)).isEmpty();
 
@@ -174,11 +176,14 @@ class AppDescriptionGoldenTest {
                         PaperTestbed.profiles(),
                         1,
                         Map.of(),
+                        Map.of(),
+                        ScoringTimeContext.at(Instant.EPOCH),
+                        Map.of(),
                         Map.of())));
         decide(
                 0,
                 "WishChanged",
-                new PendingComponent("details", Map.of("ConstraintViolated", 3), "details fits nowhere now."));
+                PendingComponent.of("details", Map.of("ConstraintViolated", 3), "details fits nowhere now."));
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("Only where cost.node is below 0.001 EUR/h.")
                 .contains("details fits nowhere now.\n    3 clusters break a constraint: fog-cost,")
@@ -216,7 +221,7 @@ class AppDescriptionGoldenTest {
     void showsARefusedChangeWithItsField() {
         put(Topics.APPLICATIONS, one().only(Objective.cost));
         DeadLetter letter =
-                new DeadLetter(Topics.SPECS, 0, 9, "TYPE", List.of("spec.x is not known."), null, 3, "", "");
+                TestRecords.deadLetter(Topics.SPECS, 0, 9, "TYPE", List.of("spec.x is not known."), null, 3, "", "");
         put(Topics.deadLetters(Topics.SPECS), letter.about(Bookinfo.KEY.toString(), "spec.x"));
 
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
@@ -237,14 +242,11 @@ class AppDescriptionGoldenTest {
     @Test
     void namesPendingComponentOnce() {
         Wish accepted = put(Topics.APPLICATIONS, one().only(Objective.cost));
-        decide(0, "WishChanged", new PendingComponent("details", Map.of("NotReady", 3), "details fits nowhere now."));
+        decide(0, "WishChanged", PendingComponent.of("details", Map.of("NotReady", 3), "details fits nowhere now."));
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash())
                         .sentences())
                 .containsExactly("details fits nowhere now.");
-        decide(
-                1,
-                "Refresh",
-                new PendingComponent("details", Map.of("DataKept", 1), "a is cordoned; its data is there"));
+        decide(1, "Refresh", PendingComponent.of("details", Map.of("DataKept", 1), "a is cordoned; its data is there"));
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 7, accepted.hash())
                         .sentences())
                 .containsExactly("details: a is cordoned; its data is there");
@@ -253,10 +255,7 @@ class AppDescriptionGoldenTest {
     @Test
     void suggestsResumeForAbandonedComponent() {
         put(Topics.APPLICATIONS, one().only(Objective.cost));
-        decide(
-                0,
-                "Deadline",
-                new PendingComponent("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times."));
+        decide(0, "Deadline", PendingComponent.of("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times."));
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).endsWith("""
                         Waits for
                           details failed 3 times.
@@ -293,7 +292,9 @@ class AppDescriptionGoldenTest {
                         "Never runs twice: a component starts elsewhere only when it has surely stopped where it was.")
                 .contains("details starts nowhere else by itself, should fog-cost be lost: it is not known that a");
 
-        put(Topics.reports("fog-cost"), Report.of("i", 2, new Heartbeat(1000, true, false, 40_000L)));
+        put(
+                Topics.reports("fog-cost"),
+                Report.of("i", 2, Heartbeat.builder(1000).fenceMillis(40_000L).build()));
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).contains("""
                 Exclusive
                   Assumed of every cluster: its kubelets reach their API server, its watchdog runs, and clocks run at one rate.
@@ -305,24 +306,20 @@ class AppDescriptionGoldenTest {
     void showsUndoneWorkWhileTheStateIsServing() {
         put(Topics.APPLICATIONS, one().only(Objective.cost));
         decide(0, "WishChanged", placed("fog-cost"), copy("fog-cost", CopyState.Serving));
-        ComponentReport body = new ComponentReport(
-                        Bookinfo.KEY.component("details"),
-                        new Stamp(5, 1),
-                        7,
-                        CopyCondition.Available,
-                        true,
-                        1,
-                        1,
-                        null,
-                        null)
-                .withClaims(List.of("db-1"))
-                .withNotes(List.of(
+        ComponentReport body = ComponentReport.builder(
+                        Bookinfo.KEY.component("details"), new Stamp(5, 1), 7, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .claims(List.of("db-1"))
+                .notes(List.of(
                         new ObjectNote(ObjectNote.Kind.NoAddress, "Service/web", "Service web has no address."),
                         new ObjectNote(ObjectNote.Kind.StillInUse, "ConfigMap/old", "ConfigMap old stays."),
                         new ObjectNote(
                                 ObjectNote.Kind.PartialRollout,
                                 "StatefulSet/db",
-                                "StatefulSet db runs two revisions.")));
+                                "StatefulSet db runs two revisions.")))
+                .build();
         put(Topics.reports("fog-cost"), Report.of("i", 1, body));
 
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
@@ -371,7 +368,7 @@ class AppDescriptionGoldenTest {
         availableOnFogCost();
         String paused = "paused by ada since 2026-01-02T03:04:05Z";
         assertThat(PauseProgress.of(view, Bookinfo.KEY, true))
-                .isEqualTo(new OperationProgress(OperationProgress.Outcome.Done, List.of("bookinfo is " + paused)));
+                .isEqualTo(OperationProgress.of(OperationProgress.Outcome.Done, List.of("bookinfo is " + paused)));
         assertThat(ResourceListings.APPS.table(AppStatus.all(view), false).text())
                 .contains("Serving", paused);
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
@@ -384,7 +381,7 @@ class AppDescriptionGoldenTest {
     }
 
     private static ClusterChoice placed(String cluster) {
-        return new ClusterChoice(
+        return TestRecords.choice(
                 "details",
                 cluster,
                 null,
@@ -436,8 +433,12 @@ class AppDescriptionGoldenTest {
     }
 
     private void onFogCost(CopyCondition condition, int ready, @Nullable String message) {
-        ComponentReport body = new ComponentReport(
-                Bookinfo.KEY.component("details"), new Stamp(5, 1), 7, condition, true, ready, 1, null, message);
+        ComponentReport body = ComponentReport.builder(Bookinfo.KEY.component("details"), new Stamp(5, 1), 7, condition)
+                .podsScheduled(true)
+                .readyReplicas(ready)
+                .wantedReplicas(1)
+                .message(message)
+                .build();
         put(Topics.reports("fog-cost"), Report.of("i", 1, body));
     }
 
@@ -448,6 +449,7 @@ class AppDescriptionGoldenTest {
     }
 
     private void put(String topic, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), Bookinfo.KEY.toString(), Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(
+                topic, 0, offset++, AT.toEpochMilli(), Bookinfo.KEY.toString(), Json.bytes(value)));
     }
 }

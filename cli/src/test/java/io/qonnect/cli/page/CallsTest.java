@@ -23,7 +23,7 @@ import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
@@ -51,8 +51,8 @@ import org.junit.jupiter.api.Test;
  */
 class CallsTest {
     private static final AppKey SHOP = AppKey.parse("shop");
-    private static final ServiceRoute TO_B = new ServiceRoute("api", "api", "b", "load balancer");
-    private static final List<Endpoint> SOME = List.of(new Endpoint("192.0.2.7", Map.of("http", 9080)));
+    private static final ServiceRoute TO_B = TestRecords.route("api", "api", "b", "load balancer");
+    private static final List<Endpoint> SOME = List.of(Endpoint.of("192.0.2.7", Map.of("http", 9080)));
     private static final ComponentSpec API = Bookinfo.component("api", Tier.fog);
 
     private final FederationView view = new FederationView();
@@ -67,7 +67,7 @@ class CallsTest {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, 0, key, Json.bytes(value)));
     }
 
     private void declare(String cluster, @Nullable ServiceExposureMode expose) {
@@ -75,7 +75,7 @@ class CallsTest {
                 Topics.CLUSTERS,
                 cluster,
                 ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
-                        .withConnectivity(new Connectivity(null, null, expose, Map.of())));
+                        .withConnectivity(TestRecords.connectivity(null, null, expose, Map.of())));
     }
 
     private static ComponentSpec caller(String url) {
@@ -103,9 +103,13 @@ class CallsTest {
                     .request(Resources.ZERO)
                     .reason("")
                     .build());
-            choices.add(new ClusterChoice(component.name(), cluster, null, 0, List.of()));
-            ComponentReport report = new ComponentReport(
-                    key.component(component.name()), stamp, 1, CopyCondition.Available, true, 1, 1, null, null);
+            choices.add(TestRecords.choice(component.name(), cluster, null, 0, List.of()));
+            ComponentReport report = ComponentReport.builder(
+                            key.component(component.name()), stamp, 1, CopyCondition.Available)
+                    .podsScheduled(true)
+                    .readyReplicas(1)
+                    .wantedReplicas(1)
+                    .build();
             put(Topics.reports(cluster), "component/" + report.component(), Report.of("i", offset, report));
         });
         put(
@@ -139,7 +143,7 @@ class CallsTest {
     @Test
     void showsQuotaUntilCallsArrive() {
         serve(Bookinfo.KEY, Map.of("a", caller("http://api"), "b", API));
-        links("a", List.of(new ServiceRoute("api", "api", "b", "load balancer", true, false)), Map.of(), null);
+        links("a", List.of(new ServiceRoute("api", "api", "b", "load balancer", true, false, null)), Map.of(), null);
         links("b", List.of(), Map.of(), "exceeded quota");
         assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Disconnected);
         assertThat(AppStatus.of(view, Bookinfo.KEY).troubles())
@@ -147,14 +151,14 @@ class CallsTest {
                 .asString()
                 .contains("in b", "exceeded quota");
 
-        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, List.of())), null);
+        links("b", List.of(), Map.of("api", ServiceEndpoints.of(SOME, List.of())), null);
         assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Disconnected);
         assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY))
                 .singleElement()
                 .asString()
                 .contains("has no address");
 
-        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
+        links("b", List.of(), Map.of("api", ServiceEndpoints.of(SOME, SOME)), null);
         links("a", List.of(TO_B), Map.of(), null);
         assertThat(state(Bookinfo.KEY)).isEqualTo(AppState.Serving);
         assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY)).isEmpty();
@@ -210,7 +214,7 @@ class CallsTest {
                         "a",
                         caller("http://api.bookinfo.svc")
                                 .withForeignServices(List.of(new CrossAppServiceRef(Bookinfo.KEY, "api")))));
-        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
+        links("b", List.of(), Map.of("api", ServiceEndpoints.of(SOME, SOME)), null);
         links("a", List.of(TO_B), Map.of(), null);
 
         assertThat(state(SHOP)).isEqualTo(AppState.Serving);
@@ -238,22 +242,18 @@ class CallsTest {
                     .generation(1)
                     .replicas(1)
                     .build());
-            ComponentReport report = new ComponentReport(
-                    Bookinfo.KEY.component(slot.component()),
-                    stamp,
-                    1,
-                    CopyCondition.Available,
-                    true,
-                    1,
-                    1,
-                    null,
-                    null);
+            ComponentReport report = ComponentReport.builder(
+                            Bookinfo.KEY.component(slot.component()), stamp, 1, CopyCondition.Available)
+                    .podsScheduled(true)
+                    .readyReplicas(1)
+                    .wantedReplicas(1)
+                    .build();
             put(Topics.reports(cluster), Report.COMPONENT_KEY + report.component(), Report.of("i", offset, report));
         });
         List<ClusterChoice> choices = copies.stream()
                 .filter(copy -> !copy.slot().isSite())
-                .map(copy ->
-                        new ClusterChoice(copy.component(), copy.cluster(), null, 1, List.of()).forSlot(copy.slot()))
+                .map(copy -> TestRecords.choice(copy.component(), copy.cluster(), null, 1, List.of())
+                        .forSlot(copy.slot()))
                 .toList();
         put(
                 Topics.DECISIONS,
@@ -273,7 +273,7 @@ class CallsTest {
                 caller("http://api"),
                 API.withSpread(Spread.over(2, null)),
                 Map.of(Slot.first("front"), "a", Slot.numbered("api", 1), "c", Slot.numbered("api", 2), "b"));
-        links("b", List.of(), Map.of("api", new ServiceEndpoints(SOME, SOME)), null);
+        links("b", List.of(), Map.of("api", ServiceEndpoints.of(SOME, SOME)), null);
         links("a", List.of(new ServiceRoute("api", "api", "b", "load balancer", false, false, "c")), Map.of(), null);
 
         assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY)).isEmpty();

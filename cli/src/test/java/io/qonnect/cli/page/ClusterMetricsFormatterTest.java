@@ -24,7 +24,10 @@ class ClusterMetricsFormatterTest {
         ValueTrend.Range exact = ValueTrend.Range.of(value);
         ValueTrend trend = new ValueTrend(
                 NOW.plusSeconds(900), exact, exact, unconfirmed, ValueTrend.Outlook.Calendar, List.of(steps));
-        return new Fact(value, unit, FactState.Fresh, "grid", NOW.minusSeconds(30), null, trend, null);
+        return Fact.builder(value, unit, FactState.Fresh, "grid")
+                .observedAt(NOW.minusSeconds(30))
+                .course(trend)
+                .build();
     }
 
     @Test
@@ -33,7 +36,8 @@ class ClusterMetricsFormatterTest {
                 "energy.price", reading(0.12, "EUR/kWh", null, new ValueTrend.Step(NOW.plusSeconds(900), -0.01)),
                 "water.usage", reading(2, "l", 20.0),
                 "power.node",
-                        new Fact(90.0, "W", FactState.Fresh, "declared", null, null)
+                        Fact.builder(90.0, "W", FactState.Fresh, "declared")
+                                .build()
                                 .withOverriddenReading(reading(80, "W", null)));
         ClusterStatus cluster = new ClusterStatus(
                 "a",

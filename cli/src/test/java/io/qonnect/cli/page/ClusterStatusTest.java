@@ -12,7 +12,6 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +35,9 @@ class ClusterStatusTest {
     @Test
     void hidesClusterWithDeletedProfile() {
         put(unregistered(null));
-        view.accept(new TopicRecord(Topics.CLUSTER_PROFILES, 1, 1, 0, "fog-1", null));
+        view.accept(TopicRecord.withoutHeaders(Topics.CLUSTER_PROFILES, 1, 1, 0, "fog-1", null));
         assertThat(view.profiles()).hasSize(1);
-        view.accept(new TopicRecord(Topics.CLUSTER_PROFILES, 0, 1, 0, "fog-1", null));
+        view.accept(TopicRecord.withoutHeaders(Topics.CLUSTER_PROFILES, 0, 1, 0, "fog-1", null));
         assertThat(view.profiles()).isEmpty();
     }
 
@@ -56,29 +55,25 @@ class ClusterStatusTest {
     }
 
     private ClusterStatus heartbeat(long at) {
-        byte[] report = Json.bytes(Report.of("i", at, new Heartbeat(1_000, true, false)));
-        view.accept(new TopicRecord(Topics.reports("fog-1"), 0, at, at, "heartbeat", report));
+        byte[] report = Json.bytes(Report.of("i", at, Heartbeat.builder(1_000).build()));
+        view.accept(TopicRecord.withoutHeaders(Topics.reports("fog-1"), 0, at, at, "heartbeat", report));
         return ClusterStatus.all(view).get(0);
     }
 
     private void put(ClusterProfile profile) {
-        view.accept(new TopicRecord(Topics.CLUSTER_PROFILES, 0, 0, 0, profile.cluster(), Json.bytes(profile)));
+        view.accept(
+                TopicRecord.withoutHeaders(Topics.CLUSTER_PROFILES, 0, 0, 0, profile.cluster(), Json.bytes(profile)));
     }
 
     private static ClusterProfile unregistered(@Nullable String notReady) {
-        return new ClusterProfile(
-                "fog-1",
-                false,
-                Tier.UNKNOWN,
-                null,
-                null,
-                Map.of(),
-                false,
-                notReady == null,
-                notReady,
-                Map.of(),
-                Capacity.NONE,
-                "i",
-                1);
+        return ClusterProfile.builder("fog-1")
+                .registered(false)
+                .tier(Tier.UNKNOWN)
+                .ready(notReady == null)
+                .notReadyReason(notReady)
+                .capacity(Capacity.NONE)
+                .incarnation("i")
+                .sequence(1)
+                .build();
     }
 }

@@ -49,10 +49,15 @@ class DataPagesTest {
         ApplicationSpec spec = new SpecBuilder()
                 .component(Bookinfo.component("db", Tier.fog).withData(DataSpec.of("keys")))
                 .build();
-        view.accept(new TopicRecord(
-                Topics.APPLICATIONS, 0, 0, 0, SHOP.toString(), Json.bytes(new Wish(SHOP, 1, "hash", false, spec))));
-        view.accept(new TopicRecord(Topics.DECISIONS, 0, 0, 0, "", Json.bytes(barrier)));
-        view.accept(new TopicRecord(Topics.DECISIONS, 0, 1, 0, "", Json.bytes(decision)));
+        view.accept(TopicRecord.withoutHeaders(
+                Topics.APPLICATIONS,
+                0,
+                0,
+                0,
+                SHOP.toString(),
+                Json.bytes(Wish.builder(SHOP, 1, "hash").spec(spec).build())));
+        view.accept(TopicRecord.withoutHeaders(Topics.DECISIONS, 0, 0, 0, "", Json.bytes(barrier)));
+        view.accept(TopicRecord.withoutHeaders(Topics.DECISIONS, 0, 1, 0, "", Json.bytes(decision)));
     }
 
     private String pages() {
@@ -62,7 +67,11 @@ class DataPagesTest {
 
     private static Copy working(String cluster, DataTask.Kind kind) {
         return Copy.builder("db", cluster, CopyState.Retired, STAMP)
-                .data(new DataTask(kind, 1, "keys", "id", 2, List.of(), List.of()))
+                .data(DataTask.builder(kind, 1)
+                        .store("keys")
+                        .transfer("id")
+                        .round(2)
+                        .build())
                 .build();
     }
 
@@ -88,7 +97,7 @@ class DataPagesTest {
                 null);
         decide(decision -> decision.copies(
                         List.of(working("a", DataTask.Kind.Save), working("b", DataTask.Kind.Restore)))
-                .pending(List.of(new PendingComponent("db", Map.of(PendingComponent.DATA_MOVING, 1), "db is stopped")))
+                .pending(List.of(PendingComponent.of("db", Map.of(PendingComponent.DATA_MOVING, 1), "db is stopped")))
                 .homes(Map.of("db", "a"))
                 .data(Map.of("db", DataStatus.NONE.withTransfer(move))));
 

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class DiagnosisFormatterTest {
 
-    private static final Finding OK =
-            new Finding(Finding.Area.kafka, Finding.Level.ok, "31 topics at kafka:9092.", null, null);
+    private static final Finding OK = Finding.builder(Finding.Area.kafka, Finding.Level.ok, "31 topics at kafka:9092.")
+            .build();
 
     @Test
     void saysThatAllIsWell() {
@@ -26,13 +26,11 @@ class DiagnosisFormatterTest {
 
     @Test
     void beginsWithTheWorstHarm() {
-        Finding outage = new Finding(
-                        Finding.Area.applications,
-                        Finding.Level.problem,
-                        "till/web is down.",
-                        "Uncordon fog-2.",
-                        RunbookEntry.UNSCHEDULABLE)
-                .withHarm(Harm.down);
+        Finding outage = Finding.builder(Finding.Area.applications, Finding.Level.problem, "till/web is down.")
+                .action("Uncordon fog-2.")
+                .runbook(RunbookEntry.UNSCHEDULABLE)
+                .harm(Harm.down)
+                .build();
 
         assertThat(DiagnosisFormatter.text(
                         new Diagnosis(List.of(OK, note("A setting differs."), note("So does another."), outage)),
@@ -71,6 +69,8 @@ class DiagnosisFormatterTest {
     }
 
     private static Finding note(String found) {
-        return new Finding(Finding.Area.kafka, Finding.Level.warning, found, null, null).withDetail("At offset 8.");
+        return Finding.builder(Finding.Area.kafka, Finding.Level.warning, found)
+                .detail("At offset 8.")
+                .build();
     }
 }

@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.CandidateCluster;
@@ -35,15 +36,15 @@ class DryRunResultTest {
         Decision after = decision(
                 List.of(copy("db", "edge-1"), copy("web", "fog-1"), copy("web", "fog-2")),
                 List.of(choice("db", "edge-1"), choice("new", "fog-2"), choice("web", "fog-2")),
-                List.of(new PendingComponent("db", Map.of("Cordoned", 1), "db fits nowhere now.")));
+                List.of(PendingComponent.of("db", Map.of("Cordoned", 1), "db fits nowhere now.")));
 
         DryRunResult dryRun = DryRunResult.of(Optional.of(before), after, sheet("web", "new", "db"));
         assertThat(dryRun.places())
                 .containsExactly(
-                        new DryRunResult.Place("web", "fog-1", "fog-2"),
-                        new DryRunResult.Place("new", null, "fog-2"),
-                        new DryRunResult.Place("db", "edge-1", "edge-1"),
-                        new DryRunResult.Place("old", "edge-1", null));
+                        new DryRunResult.Place("web", "fog-1", "fog-2", null, null),
+                        new DryRunResult.Place("new", null, "fog-2", null, null),
+                        new DryRunResult.Place("db", "edge-1", "edge-1", null, null),
+                        new DryRunResult.Place("old", "edge-1", null, null, null));
         assertThat(DryRunFormatter.text(dryRun))
                 .startsWith("Of 4 components of shop, 1 would move, 1 would start, 1 would end.\n")
                 .contains("web         fog-1    fog-2\n", "new         -        fog-2\n", "\nweb goes to fog-2.\n")
@@ -63,7 +64,7 @@ class DryRunResultTest {
         Decision before = decision(List.of(ended, copy("web", "fog-1")), List.of(choice("web", "fog-1")), List.of());
 
         assertThat(DryRunResult.of(Optional.of(before), before, sheet("web")).places())
-                .containsExactly(new DryRunResult.Place("web", "fog-1", "fog-1"));
+                .containsExactly(new DryRunResult.Place("web", "fog-1", "fog-1", null, null));
     }
 
     @Test
@@ -71,16 +72,16 @@ class DryRunResultTest {
         Decision after = decision(
                 List.of(copy("web", "fog-1")),
                 List.of(choice("web", "fog-1")),
-                List.of(new PendingComponent("db", Map.of("InsufficientCapacity", 1), "db fits nowhere now.")));
+                List.of(PendingComponent.of("db", Map.of("InsufficientCapacity", 1), "db fits nowhere now.")));
 
-        ComponentScores web = new ComponentScores("web", List.of(), 0, Map.of(), List.of());
-        ComponentScores db = new ComponentScores(
+        ComponentScores web = ComponentScores.withoutOffers("web", List.of(), 0, Map.of(), List.of());
+        ComponentScores db = ComponentScores.withoutOffers(
                 "db",
                 List.of(),
                 0,
                 Map.of("InsufficientCapacity", 1),
                 List.of(new ClusterRejection("fog-1", "InsufficientCapacity", "fog-1 has no room for db.")));
-        ScoreSheet sheet = new ScoreSheet(SHOP, 2, 0, RankingAlgorithm.Borda, false, List.of(web, db));
+        ScoreSheet sheet = TestRecords.sheet(SHOP, 2, 0, RankingAlgorithm.Borda, false, List.of(web, db));
         assertThat(DryRunFormatter.text(DryRunResult.of(Optional.empty(), after, sheet)))
                 .startsWith("Of 2 components of shop, 1 would start, 1 would find no place.\n")
                 .endsWith("db fits nowhere now.\n  1 cluster has no room: fog-1.\n    fog-1 has no room for db.\n");
@@ -90,15 +91,15 @@ class DryRunResultTest {
 
     @Test
     void showsNumberOfBrokenPreferredLimits() {
-        ComponentScores scores = new ComponentScores(
+        ComponentScores scores = ComponentScores.withoutOffers(
                 "web",
                 List.of(
-                        new CandidateCluster("fog-1", 0.5, 0, List.of()),
+                        TestRecords.candidate("fog-1", 0.5, 0, List.of()),
                         new CandidateCluster("fog-2", 1, 0, List.of(), 2)),
                 2,
                 Map.of(),
                 List.of());
-        ScoreSheet sheet = new ScoreSheet(SHOP, 2, 0, RankingAlgorithm.Borda, false, List.of(scores));
+        ScoreSheet sheet = TestRecords.sheet(SHOP, 2, 0, RankingAlgorithm.Borda, false, List.of(scores));
         Decision decision = decision(List.of(copy("web", "fog-1")), List.of(choice("web", "fog-1")), List.of());
 
         assertThat(PlacementExplanationFormatter.text(
@@ -117,18 +118,18 @@ class DryRunResultTest {
     }
 
     private static ClusterChoice choice(String component, String cluster) {
-        return new ClusterChoice(component, cluster, null, 1, List.of(component + " goes to " + cluster + "."));
+        return TestRecords.choice(component, cluster, null, 1, List.of(component + " goes to " + cluster + "."));
     }
 
     private static ScoreSheet sheet(String... components) {
-        return new ScoreSheet(
+        return TestRecords.sheet(
                 SHOP,
                 2,
                 0,
                 RankingAlgorithm.Borda,
                 false,
                 Stream.of(components)
-                        .map(c -> new ComponentScores(c, List.of(), 0, Map.of(), List.of()))
+                        .map(c -> ComponentScores.withoutOffers(c, List.of(), 0, Map.of(), List.of()))
                         .toList());
     }
 

@@ -15,7 +15,7 @@ class ListingSorterTest {
 
     private static final List<Site> SITES =
             List.of(new Site("edge-10", 1200.0), new Site("edge-9", null), new Site("cloud", 900.0));
-    private static final ResourceListing<Site> LISTING = new ResourceListing<>(
+    private static final ResourceListing<Site> LISTING = ResourceListing.of(
             view -> SITES,
             site -> "site/" + site.site(),
             List.of(

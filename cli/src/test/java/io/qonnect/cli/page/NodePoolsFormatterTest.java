@@ -59,6 +59,6 @@ class NodePoolsFormatterTest {
     }
 
     private static Fact price(double value, String source) {
-        return new Fact(value, "EUR/h", FactState.Fresh, source, null, null);
+        return Fact.builder(value, "EUR/h", FactState.Fresh, source).build();
     }
 }

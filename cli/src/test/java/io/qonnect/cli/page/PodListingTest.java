@@ -72,8 +72,12 @@ class PodListingTest {
         String known = Json.text(Report.of(
                 "i",
                 offset,
-                new ComponentReport(WEB, new Stamp(5, 1), 7, CopyCondition.Available, true, 1, 1, null, null)
-                        .withEntries(Map.of("Service/web", List.of("192.0.2.7")))));
+                ComponentReport.builder(WEB, new Stamp(5, 1), 7, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .entries(Map.of("Service/web", List.of("192.0.2.7")))
+                        .build()));
         put(
                 Topics.reports("fog-1"),
                 known.replace("\"condition\"", "\"details\": " + details + ", \"condition\"")
@@ -85,7 +89,7 @@ class PodListingTest {
     }
 
     private void put(String topic, byte[] value) {
-        view.accept(new TopicRecord(
+        view.accept(TopicRecord.withoutHeaders(
                 topic, 0, offset++, NOW.toEpochMilli(), WEB.application().toString(), value));
     }
 
@@ -195,7 +199,7 @@ class PodListingTest {
         put(Topics.reports("fog-1"), beat);
         assertThat(table()).doesNotContain("outdated");
 
-        view.accept(new TopicRecord(
+        view.accept(TopicRecord.withoutHeaders(
                 Topics.reports("fog-2"), 0, 0, NOW.plusSeconds(20).toEpochMilli(), Report.HEARTBEAT_KEY, beat));
 
         assertThat(CopyContents.of(view, WEB))

@@ -96,7 +96,8 @@ class SavingsReportFormatterTest {
 
     private static Savings savings(List<String> history) {
         SavingsAggregator fold = new SavingsAggregator(Instant.parse("2026-05-03T10:00:00Z"), application -> true);
-        history.forEach(json -> fold.accept(new TopicRecord(Topics.HISTORY, 0, 0, 0, null, json.getBytes(UTF_8))));
+        history.forEach(
+                json -> fold.accept(TopicRecord.withoutHeaders(Topics.HISTORY, 0, 0, 0, null, json.getBytes(UTF_8))));
         return fold.savings();
     }
 

@@ -9,7 +9,6 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -18,6 +17,7 @@ import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -66,26 +66,26 @@ class SpreadPagesTest {
                         .generation(7)
                         .copies(copies)
                         .choices(copies.subList(0, 2).stream()
-                                .map(copy -> new ClusterChoice("backend", copy.cluster(), null, 1, List.of())
+                                .map(copy -> TestRecords.choice("backend", copy.cluster(), null, 1, List.of())
                                         .forSlot(copy.slot()))
                                 .toList())
-                        .pending(List.of(new PendingComponent(
+                        .pending(List.of(PendingComponent.of(
                                 Slot.numbered("backend", 3), Map.of("TierMismatch", SITES), "backend fits nowhere")))
                         .rollout(new Rollout(
                                 Rollout.State.Halted, 5L, 7, 1, 3, List.of("till"), "till failed in shop-42", Map.of()))
                         .build());
         for (Copy copy : copies) {
             boolean fails = copy.cluster().equals("shop-42");
-            ComponentReport report = new ComponentReport(
-                    SHOPS.component(copy.component()),
-                    STAMP,
-                    copy.generation(),
-                    fails ? CopyCondition.Failed : CopyCondition.Available,
-                    true,
-                    fails ? 0 : 1,
-                    1,
-                    null,
-                    fails ? "exit code 1" : null);
+            ComponentReport report = ComponentReport.builder(
+                            SHOPS.component(copy.component()),
+                            STAMP,
+                            copy.generation(),
+                            fails ? CopyCondition.Failed : CopyCondition.Available)
+                    .podsScheduled(true)
+                    .readyReplicas(fails ? 0 : 1)
+                    .wantedReplicas(1)
+                    .message(fails ? "exit code 1" : null)
+                    .build();
             put(
                     Topics.reports(copy.cluster()),
                     Report.COMPONENT_KEY + report.component(),
@@ -96,7 +96,7 @@ class SpreadPagesTest {
                     Topics.reports(copy.cluster()),
                     Report.HEARTBEAT_KEY,
                     offline ? AT : AT.plusSeconds(60),
-                    Report.of("agent", 2, new Heartbeat(1000, true, false)));
+                    Report.of("agent", 2, Heartbeat.builder(1000).build()));
         }
     }
 
@@ -163,6 +163,6 @@ class SpreadPagesTest {
     }
 
     private void put(String topic, String key, Instant at, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, at.toEpochMilli(), key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, at.toEpochMilli(), key, Json.bytes(value)));
     }
 }

@@ -7,9 +7,9 @@ import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.SiteChanges;
 import io.qonnect.client.view.WavePlan;
 import io.qonnect.client.whatif.WhatIfAnswer;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import java.util.List;
@@ -32,11 +32,11 @@ class SpreadPreviewFormatterTest {
                             "web",
                             "a",
                             List.of("web has 2 of 3 clusters: a, b."),
-                            new ComponentScores(
+                            ComponentScores.withoutOffers(
                                     "web",
                                     List.of(
-                                            new CandidateCluster("a", 1, 0, List.of()),
-                                            new CandidateCluster("b", 0.5, 0, List.of())),
+                                            TestRecords.candidate("a", 1, 0, List.of()),
+                                            TestRecords.candidate("b", 0.5, 0, List.of())),
                                     2,
                                     Map.of(),
                                     List.of()),
@@ -50,7 +50,7 @@ class SpreadPreviewFormatterTest {
                             "till",
                             "",
                             List.of("till runs at 50 sites."),
-                            new ComponentScores(
+                            ComponentScores.withoutOffers(
                                     "till",
                                     List.of(),
                                     50,

@@ -42,7 +42,7 @@ class TenantListingTest {
     }
 
     private void limit(String name, Tenant.Quota quota) {
-        put(Topics.TENANTS, name, new Tenant(name, offset, false, List.of(), List.of(), List.of(), quota));
+        put(Topics.TENANTS, name, Tenant.builder(name, offset).quota(quota).build());
     }
 
     private void publishClaim(String name) {
@@ -56,6 +56,6 @@ class TenantListingTest {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value), null));
+        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value), null, false));
     }
 }

@@ -20,7 +20,6 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
@@ -30,6 +29,7 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.DeadLetter;
@@ -40,6 +40,7 @@ import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ class ViewGoldenTest {
                         copy("ratings", "edge-cost", CopyState.Serving, 7, 1),
                         copy("reviews", "fog-cost", CopyState.Preparing, 7, 1),
                         copy("reviews", "fog-energy", CopyState.Serving, 3, 0)),
-                List.of(new PendingComponent("productpage", Map.of("NotReady", 9), "No cluster is ready.")));
+                List.of(PendingComponent.of("productpage", Map.of("NotReady", 9), "No cluster is ready.")));
         available("fog-cost", "details", 1);
         available("edge-cost", "ratings", 1);
         assertThat(table(ResourceListings.COMPONENTS, false)).isEqualTo("""
@@ -149,8 +150,12 @@ class ViewGoldenTest {
     }
 
     private void reportReason(String cluster, CopyCondition condition, String reason) {
-        ComponentReport body = new ComponentReport(
-                Bookinfo.KEY.component("details"), new Stamp(5, 1), 1, condition, true, 1, 1, reason, null);
+        ComponentReport body = ComponentReport.builder(Bookinfo.KEY.component("details"), new Stamp(5, 1), 1, condition)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .reason(reason)
+                .build();
         put(Topics.reports(cluster), "component/" + body.component(), Report.of("i", 1, body));
     }
 
@@ -208,8 +213,12 @@ class ViewGoldenTest {
     }
 
     private void reports(String cluster, CopyCondition condition, int ready, int wanted, @Nullable String message) {
-        ComponentReport body = new ComponentReport(
-                Bookinfo.KEY.component("details"), new Stamp(5, 1), 1, condition, true, ready, wanted, null, message);
+        ComponentReport body = ComponentReport.builder(Bookinfo.KEY.component("details"), new Stamp(5, 1), 1, condition)
+                .podsScheduled(true)
+                .readyReplicas(ready)
+                .wantedReplicas(wanted)
+                .message(message)
+                .build();
         put(Topics.reports(cluster), "component/" + body.component(), Report.of("i", 1, body));
     }
 
@@ -279,11 +288,11 @@ class ViewGoldenTest {
 
     @Test
     void explainsRefusedSpec() {
-        DeadLetter letter = new DeadLetter(
+        DeadLetter letter = TestRecords.deadLetter(
                 Topics.SPECS, 0, 12, "UNKNOWN_FIELD", List.of("spec.x is not known."), null, 3, "00", "AAAA");
         put(Topics.deadLetters(Topics.SPECS), "x", letter);
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 12, "h"))
-                .isEqualTo(new OperationProgress(OperationProgress.Outcome.Refused, List.of("spec.x is not known.")));
+                .isEqualTo(OperationProgress.of(OperationProgress.Outcome.Refused, List.of("spec.x is not known.")));
     }
 
     @Test
@@ -322,7 +331,7 @@ class ViewGoldenTest {
         decide(
                 3,
                 List.of(),
-                List.of(new PendingComponent("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times.")));
+                List.of(PendingComponent.of("details", Map.of("RepeatedlyFailed", 3), "details failed 3 times.")));
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 3, wish.hash()).outcome())
                 .isEqualTo(OperationProgress.Outcome.LeftAlone);
     }
@@ -343,7 +352,7 @@ class ViewGoldenTest {
                         .cited(new DecisionInputs(9, -1, Map.of()))
                         .build());
         assertThat(OperationProgress.ofDelete(view, Bookinfo.KEY, 9))
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.OpenOnLostCluster,
                         List.of(
                                 "details on fog-cost stays open: the cluster is not ready; it is removed there as soon as"
@@ -362,16 +371,11 @@ class ViewGoldenTest {
         assertThat(OperationProgress.ofDelete(view, Bookinfo.KEY, 9).help()).isNull();
 
         String held = "ConfigMap web is held by the finalizer example.com/hold";
-        ComponentReport body = new ComponentReport(
-                Bookinfo.KEY.component("details"),
-                new Stamp(5, 1),
-                3,
-                CopyCondition.Progressing,
-                false,
-                0,
-                0,
-                "Terminating",
-                held);
+        ComponentReport body = ComponentReport.builder(
+                        Bookinfo.KEY.component("details"), new Stamp(5, 1), 3, CopyCondition.Progressing)
+                .reason("Terminating")
+                .message(held)
+                .build();
         put(Topics.reports("fog-cost"), "component/" + body.component(), Report.of("i", 1, body));
         OperationProgress progress = OperationProgress.ofDelete(view, Bookinfo.KEY, 9);
         assertThat(progress.sentences()).containsExactly("details Retired on fog-cost (no pods; " + held + ")");
@@ -427,7 +431,9 @@ class ViewGoldenTest {
     void explainsConversion() {
         Wish wish = new Application(
                         Bookinfo.KEY,
-                        Bookinfo.spec().build().convertedBy(new FormatConversion("other/v1", List.of("a became b"))))
+                        Bookinfo.spec()
+                                .build()
+                                .convertedBy(new FormatConversion("other/v1", List.of("a became b"), List.of())))
                 .wish(7);
         put(Topics.APPLICATIONS, "bookinfo/bookinfo", wish);
         barrier();
@@ -454,6 +460,9 @@ class ViewGoldenTest {
                         profiles,
                         1,
                         Map.of("details", Set.of("fog-cost")),
+                        Map.of(),
+                        ScoringTimeContext.at(Instant.EPOCH),
+                        Map.of(),
                         Map.of())));
     }
 
@@ -475,7 +484,7 @@ class ViewGoldenTest {
         decide(
                 7,
                 List.of(),
-                List.of(new PendingComponent("ratings", Map.of("TierMismatch", 1), "ratings fits nowhere now.")));
+                List.of(PendingComponent.of("ratings", Map.of("TierMismatch", 1), "ratings fits nowhere now.")));
         assertThat(PlacementExplanationFormatter.text(AppExplanation.of(view, Bookinfo.KEY, Optional.of("ratings"))))
                 .containsOnlyOnce("ratings fits nowhere now")
                 .containsOnlyOnce("in another tier: cloud-cost");
@@ -546,7 +555,7 @@ class ViewGoldenTest {
                 .pending(pending)
                 .trigger(new DecisionTrigger("WishChanged", "generation " + generation))
                 .cited(new DecisionInputs(generation, 1, Map.of()))
-                .choices(List.of(new ClusterChoice(
+                .choices(List.of(TestRecords.choice(
                         "details", "fog-cost", null, 1, List.of("details -> fog-cost: cost decides."))))
                 .build();
     }
@@ -565,12 +574,16 @@ class ViewGoldenTest {
     }
 
     private void report(String cluster, String component, long seq, CopyCondition condition, int ready) {
-        ComponentReport body = new ComponentReport(
-                Bookinfo.KEY.component(component), new Stamp(5, seq), 1, condition, true, ready, 1, null, null);
+        ComponentReport body = ComponentReport.builder(
+                        Bookinfo.KEY.component(component), new Stamp(5, seq), 1, condition)
+                .podsScheduled(true)
+                .readyReplicas(ready)
+                .wantedReplicas(1)
+                .build();
         put(Topics.reports(cluster), "component/" + body.component(), Report.of("i", 1, body));
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
     }
 }

@@ -7,6 +7,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.quantity.ParsedQuantity;
@@ -151,6 +152,7 @@ final class BacktestPlacementSimulator {
                     "file",
                     List.of(new Reading.Interval(step.from(), step.until(), amount.value())),
                     !settings.announced(),
+                    null,
                     null);
             if (zone == series.size()) {
                 series.add(new ReadingSeries(reading));
@@ -219,7 +221,7 @@ final class BacktestPlacementSimulator {
 
         @Override
         public FreeCapacity free(String cluster, String component) {
-            return new FreeCapacity(ZoneProfiles.NODE, ZoneProfiles.NODE, 1);
+            return new FreeCapacity(ZoneProfiles.NODE, ZoneProfiles.NODE, 1, ElasticCapacity.NONE);
         }
     }
 }

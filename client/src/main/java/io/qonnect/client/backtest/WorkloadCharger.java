@@ -50,7 +50,7 @@ final class WorkloadCharger {
         values.forEach((known, amount) -> facts.put(known.id(), ZoneProfiles.declared(amount)));
         ClusterProfile cluster = ZoneProfiles.of(0, workload.nodeCores(), facts);
         ChargeCalculator calculator = new ChargeCalculator(List.of(cluster));
-        Demand demand = new Demand(new Resources(Math.round(workload.cores() * 1000), 0, 0, 1));
+        Demand demand = Demand.of(new Resources(Math.round(workload.cores() * 1000), 0, 0, 1));
         EstimatedConsumption hour = calculator.perHour(demand, cluster).total();
         money = metric.isMoney();
         unit = money ? hour.money().keySet().iterator().next() : "kgCO2eq";

@@ -26,23 +26,19 @@ final class ZoneProfiles {
         Map<String, Fact> facts = new HashMap<>(values);
         facts.put(Metric.CPU.id(), declared(new Amount(nodeCores * 1000, Metric.CPU.unit())));
         facts.put(Metric.MEMORY.id(), declared(new Amount((double) NODE.memoryBytes(), Metric.MEMORY.unit())));
-        return new ClusterProfile(
-                cluster(zone),
-                true,
-                Tier.cloud,
-                null,
-                null,
-                Map.of(),
-                false,
-                true,
-                null,
-                facts,
-                new Capacity(1, NODE, Resources.ZERO, NODE),
-                "",
-                0);
+        return ClusterProfile.builder(cluster(zone))
+                .registered(true)
+                .tier(Tier.cloud)
+                .ready(true)
+                .facts(facts)
+                .capacity(new Capacity(1, NODE, Resources.ZERO, NODE, null))
+                .incarnation("")
+                .sequence(0)
+                .build();
     }
 
     static Fact declared(Amount amount) {
-        return new Fact(amount.value(), amount.unit(), FactState.Fresh, "declared", null, null);
+        return Fact.builder(amount.value(), amount.unit(), FactState.Fresh, "declared")
+                .build();
     }
 }

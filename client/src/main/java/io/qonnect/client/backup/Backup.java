@@ -78,11 +78,6 @@ public record Backup(
         rollouts = Map.copyOf(rollouts);
     }
 
-    /** Creates a backup without owners and tenants. */
-    public Backup(List<ClusterRegistration> clusters, Map<AppKey, JsonNode> applications) {
-        this(clusters, applications, Map.of(), List.of(), Map.of(), Map.of(), Map.of());
-    }
-
     private record Header(
             String apiVersion,
             String kind,

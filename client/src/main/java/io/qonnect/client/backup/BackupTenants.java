@@ -46,13 +46,11 @@ final class BackupTenants {
 
     private static Tenant basicForm(Tenant tenant) {
         Tenant.Quota quota = tenant.quota();
-        return new Tenant(
-                tenant.namespace(),
-                tenant.generation(),
-                false,
-                tenant.clusters(),
-                tenant.hosts(),
-                tenant.kinds(),
-                new Tenant.Quota(quota.components(), quota.cpuMillis(), quota.memoryBytes(), null, false, null));
+        return Tenant.builder(tenant.namespace(), tenant.generation())
+                .clusters(tenant.clusters())
+                .hosts(tenant.hosts())
+                .kinds(tenant.kinds())
+                .quota(new Tenant.Quota(quota.components(), quota.cpuMillis(), quota.memoryBytes(), null, false, null))
+                .build();
     }
 }

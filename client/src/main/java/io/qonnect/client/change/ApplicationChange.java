@@ -29,13 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // the array holds bytes for Kafka and is never compared
 public record ApplicationChange(ChangeRequest request, byte @Nullable [] value, boolean hadClearValues) {
-    public ApplicationChange(ChangeRequest request, byte @Nullable [] value) {
-        this(request, value, false);
-    }
 
     /** Returns the change that publishes a document, which has been read as {@code application}. */
     public static ApplicationChange publishing(Application application, byte[] document, ChangeHeaders headers) {
-        return new ApplicationChange(ChangeRequest.publishing(application, headers), document);
+        return new ApplicationChange(ChangeRequest.publishing(application, headers), document, false);
     }
 
     /**
@@ -61,14 +58,16 @@ public record ApplicationChange(ChangeRequest request, byte @Nullable [] value, 
     public static ApplicationChange deleting(AppKey key, boolean orphan, ChangeHeaders headers) {
         return orphan
                 ? new ApplicationChange(
-                        new ChangeRequest(ChangeRequest.Kind.Orphan, key, null, headers), OrphanDeletionFormat.orphan())
-                : new ApplicationChange(new ChangeRequest(ChangeRequest.Kind.Delete, key, null, headers), null);
+                        new ChangeRequest(ChangeRequest.Kind.Orphan, key, null, headers),
+                        OrphanDeletionFormat.orphan(),
+                        false)
+                : new ApplicationChange(new ChangeRequest(ChangeRequest.Kind.Delete, key, null, headers), null, false);
     }
 
     /** Returns the change with which the owner in the headers gives an application up. */
     public static ApplicationChange releasing(AppKey key, ChangeHeaders headers) {
         return new ApplicationChange(
-                new ChangeRequest(ChangeRequest.Kind.Release, key, null, headers), OwnerRelease.record());
+                new ChangeRequest(ChangeRequest.Kind.Release, key, null, headers), OwnerRelease.record(), false);
     }
 
     /** Returns the change's document if that lists generated values. */

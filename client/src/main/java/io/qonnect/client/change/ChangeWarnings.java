@@ -12,7 +12,6 @@ import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.SealedSpecComparison;
 import io.qonnect.kb.application.SharedObjectFinder;
@@ -71,16 +70,11 @@ public final class ChangeWarnings {
     private static List<String> leftBehind(ApplicationSpec taker, ApplicationSpec rest) {
         Set<String> left = CurrentVersion.objectsOf(rest);
         List<ComponentSpec> together = new ArrayList<>(taker.components());
-        together.add(new ComponentSpec(
-                "",
-                List.of(),
-                0,
-                Resources.ZERO,
-                ClusterAffinity.ANY,
-                List.of(),
-                rest.components().stream()
+        together.add(ComponentSpec.builder("", 0, Resources.ZERO)
+                .manifests(rest.components().stream()
                         .flatMap(component -> component.manifests().stream())
-                        .toList()));
+                        .toList())
+                .build());
         return SharedObjectFinder.resolve(together)
                 .subList(0, taker.components().size())
                 .stream()

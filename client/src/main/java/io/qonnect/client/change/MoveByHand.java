@@ -150,7 +150,7 @@ public record MoveByHand(
             return ofVersion;
         }
         if (!accepted) {
-            return new OperationProgress(
+            return OperationProgress.of(
                     OperationProgress.Outcome.Refused,
                     List.of("A later change of " + DisplayFormatter.app(application) + " has replaced this one."));
         }
@@ -161,9 +161,9 @@ public record MoveByHand(
             // the choice changes only when the data has arrived
             String failure = data.failure();
             return failure == null
-                    ? new OperationProgress(
+                    ? OperationProgress.of(
                             OperationProgress.Outcome.Waiting, List.of(component + " " + data.describeWait()))
-                    : new OperationProgress(
+                    : OperationProgress.of(
                             data.awaitsRetry(null)
                                     ? OperationProgress.Outcome.Waiting
                                     : OperationProgress.Outcome.Pending,
@@ -171,7 +171,7 @@ public record MoveByHand(
         }
         return cluster == null || chosen.contains(cluster)
                 ? ofVersion
-                : new OperationProgress(
+                : OperationProgress.of(
                         OperationProgress.Outcome.Pending,
                         List.of(component + " serves on "
                                 + (chosen.isEmpty() ? "no cluster" : String.join(", ", chosen)) + ", because " + cluster

@@ -48,9 +48,15 @@ public record Finding(
                     finding.impact() == null ? 1 : -finding.impact().victims().size())
             .thenComparing(Finding::area);
 
-    /** Creates a finding with the harm that is usual for its level. */
-    public Finding(Area area, Level level, String found, @Nullable String action, @Nullable RunbookEntry runbook) {
-        this(area, level, found, action, runbook, level.usualHarm, null, null, List.of(), List.of(), null);
+    /** Returns a builder for a finding with the usual harm of its level. */
+    public static FindingBuilder builder(Area area, Level level, String found) {
+        return new FindingBuilder()
+                .area(area)
+                .level(level)
+                .found(found)
+                .harm(level.usualHarm)
+                .subjects(List.of())
+                .remedies(List.of());
     }
 
     /** The parts of a federation, in the order in which their findings are shown if they do equal harm. Each part comes after the parts that
@@ -86,15 +92,21 @@ public record Finding(
     }
 
     static Finding ok(Area area, String found) {
-        return new Finding(area, Level.ok, found, null, null);
+        return Finding.builder(area, Level.ok, found).build();
     }
 
     static Finding warning(Area area, String found, String action, RunbookEntry runbook) {
-        return new Finding(area, Level.warning, found, action, runbook);
+        return Finding.builder(area, Level.warning, found)
+                .action(action)
+                .runbook(runbook)
+                .build();
     }
 
     static Finding problem(Area area, String found, String action, RunbookEntry runbook) {
-        return new Finding(area, Level.problem, found, action, runbook);
+        return Finding.builder(area, Level.problem, found)
+                .action(action)
+                .runbook(runbook)
+                .build();
     }
 
     Finding withSubjects(Subject first, Subject... others) {

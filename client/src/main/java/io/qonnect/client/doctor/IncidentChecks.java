@@ -95,18 +95,17 @@ final class IncidentChecks {
                 .filter(sentence -> !sentence.isEmpty())
                 .collect(Collectors.joining(" "));
         Remedy inspect = new Remedy(Remedy.Kind.inspect, Subject.cluster(incident.cluster()));
-        return new Finding(
-                        Finding.Area.clusters,
-                        brief ? Finding.Level.warning : Finding.Level.problem,
-                        found,
-                        action(),
+        return Finding.builder(Finding.Area.clusters, brief ? Finding.Level.warning : Finding.Level.problem, found)
+                .action(action())
+                .runbook(
                         failoversHeld
                                 ? RunbookEntry.MASS_FAILURE
                                 : suspected ? RunbookEntry.CLUSTER_SUSPECTED : lossEntry())
-                .withHarm(harm)
-                .withSince(incident.silentSince())
-                .withImpact(impact)
-                .withDetail(incident.unknown())
+                .harm(harm)
+                .since(incident.silentSince())
+                .impact(impact)
+                .detail(incident.unknown())
+                .build()
                 .withSubjects(Stream.concat(
                                 incident.down().stream()
                                         .map(Incident.Down::application)

@@ -122,12 +122,15 @@ final class KafkaChecks {
     }
 
     private static Finding finding(TopicFinding what, String found, String action) {
-        return new Finding(
-                Area.kafka,
-                what.severity() == TopicFinding.Severity.Warning ? Finding.Level.warning : Finding.Level.problem,
-                found,
-                action,
-                RunbookEntry.KAFKA_SET_UP);
+        return Finding.builder(
+                        Area.kafka,
+                        what.severity() == TopicFinding.Severity.Warning
+                                ? Finding.Level.warning
+                                : Finding.Level.problem,
+                        found)
+                .action(action)
+                .runbook(RunbookEntry.KAFKA_SET_UP)
+                .build();
     }
 
     private static String remedy(TopicFinding what, List<String> where) {

@@ -125,8 +125,8 @@ final class TenantChecks {
 
     /** Whether a tenant can have the name of a use in the list of its rule. The reader of tenants decides that. */
     private boolean canBeListed(TenantViolation.Use use) {
-        ObjectNode document = TenantDocumentCodec.of(
-                new Tenant(tenant.namespace(), 0, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+        ObjectNode document =
+                TenantDocumentCodec.of(Tenant.builder(tenant.namespace(), 0).build());
         document.withObject(Allowance.fields().contains(use.rule()) ? "/spec/allow" : "/spec")
                 .putArray(use.rule())
                 .add(use.name());

@@ -45,11 +45,6 @@ public record DryRunSnapshot(DryRunInput situation, Map<String, Tenant> tenants,
         tenants = Map.copyOf(tenants);
     }
 
-    /** Creates the state of a federation without tenants. */
-    public DryRunSnapshot(DryRunInput situation, boolean complete) {
-        this(situation, Map.of(), complete);
-    }
-
     /** Creates the state from a view. Only references are copied; nothing is computed. All applications compete for the same room, so the state also has
      * those that the view hides, and whoever shows a result must leave them out.
      */

@@ -125,7 +125,7 @@ final class OpeningFinder {
                 .findFirst()
                 .map(Tenant::clusters)
                 .orElse(List.of());
-        return fitting(component.withAffinity(new ClusterAffinity(allowed, Map.of(), List.of())), qos)
+        return fitting(component.withAffinity(ClusterAffinity.of(allowed, Map.of(), List.of())), qos)
                 .findFirst()
                 .map(profile -> relax("Allow " + profile.cluster() + " in the clusterAffinity", profile));
     }

@@ -34,11 +34,8 @@ public final class InputProblemFormatter {
     }
 
     static Problem noObjectsProblem() {
-        return new Problem(
+        return Problem.ofDocument(
                 ErrorCodes.VALUE,
-                "",
-                0,
-                0,
                 "would have no object",
                 "Namespaces, files without a kind, and what --without and --hooks name are left out",
                 "Give manifests of what is to run");

@@ -70,16 +70,6 @@ public record ManifestApplicationFactory(
 
     private static final Pattern OBJECT = Pattern.compile("^spec\\.components\\[0]\\.manifests\\[\\d+]\\.?");
 
-    /** Creates a factory for an application that may run in any cluster and has no {@code entry} setting. */
-    public ManifestApplicationFactory(
-            AppKey key,
-            List<String> tiers,
-            Map<Objective, Double> weights,
-            List<String> without,
-            HelmHookFilter.@Nullable HookPolicy hooks) {
-        this(key, tiers, weights, without, hooks, List.of(), null, Map.of());
-    }
-
     /** Returns the application, or all of its problems. */
     public ReadResult<PreparedApplication> build(ManifestBundle bundle) {
         byte[] document = Json.bytes(document(bundle.files.keySet()));

@@ -41,8 +41,8 @@ public final class AgentRbacManifests {
     /** One rule of a role. Without {@code names}, the rule holds for all objects of its resources. */
     private record Rule(
             String why, List<String> groups, List<String> resources, List<String> names, List<String> verbs) {
-        Rule(String why, List<String> groups, List<String> resources, List<String> verbs) {
-            this(why, groups, resources, List.of(), verbs);
+        static Rule forAnyName(String why, List<String> groups, List<String> resources, List<String> verbs) {
+            return new Rule(why, groups, resources, List.of(), verbs);
         }
 
         String text() {
@@ -86,28 +86,28 @@ public final class AgentRbacManifests {
             return "";
         }
         List<Rule> rules = new ArrayList<>();
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "The endpoints that other clusters call.",
                 List.of(LinkObjectKind.ENDPOINT_SLICE.group()),
                 List.of(LinkObjectKind.ENDPOINT_SLICE.resource()),
                 List.of("list", "watch")));
         driver.kinds()
-                .forEach(kind -> rules.add(
-                        new Rule("Objects of the driver.", List.of(kind.group()), List.of(kind.resource()), WRITE)));
+                .forEach(kind -> rules.add(Rule.forAnyName(
+                        "Objects of the driver.", List.of(kind.group()), List.of(kind.resource()), WRITE)));
         if (driver == ConnectivityDriverType.SERVICE) {
-            rules.add(new Rule(
+            rules.add(Rule.forAnyName(
                     "The addresses of headless Services for kube-dns, which reads no EndpointSlices.",
                     List.of(""),
                     List.of("endpoints"),
                     List.of("get", "create", "patch")));
         }
         if (driver == ConnectivityDriverType.MCS) {
-            rules.add(new Rule(
+            rules.add(Rule.forAnyName(
                     "The same on GKE, which has a group of its own.",
                     List.of("net.gke.io"),
                     List.of("serviceexports"),
                     WRITE));
-            rules.add(new Rule(
+            rules.add(Rule.forAnyName(
                     "A move waits until the import has the new cluster.",
                     List.of("multicluster.x-k8s.io", "net.gke.io"),
                     List.of("serviceimports"),
@@ -115,8 +115,10 @@ public final class AgentRbacManifests {
         }
         if (driver == ConnectivityDriverType.ISTIO || driver == ConnectivityDriverType.ISTIO_MULTICLUSTER) {
             String why = "The entry of an application for its users, which moves with its component.";
-            rules.add(new Rule(why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), WRITE));
-            rules.add(new Rule(why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), WRITE));
+            rules.add(Rule.forAnyName(
+                    why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), WRITE));
+            rules.add(Rule.forAnyName(
+                    why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), WRITE));
         }
         return addedRole(NAME + "-connectivity", "The connectivity driver " + driver.id(), rules);
     }
@@ -129,7 +131,7 @@ public final class AgentRbacManifests {
     public static String yaml(List<String> definitions) {
         List<Rule> rules = definitions.stream()
                 .map(name -> name.split("\\.", 2))
-                .map(parts -> new Rule("Objects of applications.", List.of(parts[1]), List.of(parts[0]), WRITE))
+                .map(parts -> Rule.forAnyName("Objects of applications.", List.of(parts[1]), List.of(parts[0]), WRITE))
                 .toList();
         return rules.isEmpty() ? "" : addedRole(NAME + "-custom-resources", "Custom resources", rules);
     }
@@ -205,7 +207,7 @@ public final class AgentRbacManifests {
 
     private static List<Rule> namespaceRules() {
         return List.of(
-                new Rule(
+                Rule.forAnyName(
                         "The agent's inventories, which keep it from acting on an outdated command.",
                         List.of(""),
                         List.of("configmaps"),
@@ -223,7 +225,7 @@ public final class AgentRbacManifests {
                         kinds,
                         List.of(QuotaPolicy.OBJECT_NAME),
                         List.of("get", "create", "patch", "delete")),
-                new Rule(
+                Rule.forAnyName(
                         "The default requests of other LimitRanges, and quotas that are no longer wanted.",
                         List.of(""),
                         kinds,
@@ -237,7 +239,7 @@ public final class AgentRbacManifests {
     }
 
     private static Rule leaseRule() {
-        return new Rule(
+        return Rule.forAnyName(
                 "Leases through which the agent and the watchdog see that the other one runs.",
                 List.of("coordination.k8s.io"),
                 List.of("leases"),
@@ -246,12 +248,12 @@ public final class AgentRbacManifests {
 
     private static List<Rule> watchdogRules() {
         return List.of(
-                new Rule(
+                Rule.forAnyName(
                         "Exclusive components are found by their label, and scaled to zero.",
                         List.of("apps"),
                         List.of("deployments", "statefulsets"),
                         List.of("list", "patch")),
-                new Rule(
+                Rule.forAnyName(
                         "The same for integrations of Camel K.",
                         List.of("camel.apache.org"),
                         List.of("integrations", "pipes"),
@@ -260,70 +262,71 @@ public final class AgentRbacManifests {
 
     private static List<Rule> clusterRules() {
         List<Rule> rules = new ArrayList<>();
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "Namespaces of applications: made when absent, removed when the agent made them and they are empty.",
                 List.of(""),
                 List.of("namespaces"),
                 List.of("get", "create", "delete")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "To check that a namespace is empty before removing it. Without this rule, namespaces stay.",
                 List.of("*"),
                 List.of("*"),
                 List.of("list")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "Free capacity, and the health of pods.",
                 List.of(""),
                 List.of("nodes", "pods"),
                 List.of("list", "watch")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "An old pod that is not ready keeps the newest revision of its StatefulSet from starting, and is"
                         + " deleted.",
                 List.of(""),
                 List.of("pods"),
                 List.of("get", "delete")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "The progress of rollouts.",
                 List.of("apps"),
                 List.of("daemonsets", "deployments", "replicasets", "statefulsets"),
                 List.of("list", "watch")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "Whether volumes are bound.",
                 List.of(""),
                 List.of("persistentvolumeclaims"),
                 List.of("list", "watch")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "The storage classes in which the data of a moving component can get its claims.",
                 List.of("storage.k8s.io"),
                 List.of("storageclasses"),
                 List.of("list")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "Why pods fail: the messages of probes, volumes and controllers.",
                 List.of(""),
                 List.of("events"),
                 List.of("list")));
-        rules.add(new Rule("The progress of Jobs.", List.of("batch"), List.of("jobs"), List.of("list", "watch")));
-        rules.add(new Rule(
+        rules.add(
+                Rule.forAnyName("The progress of Jobs.", List.of("batch"), List.of("jobs"), List.of("list", "watch")));
+        rules.add(Rule.forAnyName(
                 "A CronJob that moves here is told its last run, so that no run is doubled or skipped.",
                 List.of("batch"),
                 List.of("cronjobs/status"),
                 List.of("patch")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "Whether Camel K works here, to which registry it pushes, and what it has built.",
                 List.of("camel.apache.org"),
                 List.of("integrationkits", "integrationplatforms"),
                 List.of("get", "list")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "Why an integration has crashed, and what a Job that copies data reports, which only their logs say.",
                 List.of(""),
                 List.of("pods/log"),
                 List.of("get")));
-        rules.add(new Rule(
+        rules.add(Rule.forAnyName(
                 "To keep KEDA from scaling a new workload to zero until one pod has become stable.",
                 List.of("keda.sh"),
                 List.of("scaledobjects"),
                 List.of("get", "patch")));
         pluralsByGroup()
-                .forEach((group, plurals) -> rules.add(new Rule(
+                .forEach((group, plurals) -> rules.add(Rule.forAnyName(
                         "The objects of applications, which are put back when others change them.",
                         List.of(group),
                         List.copyOf(plurals),
@@ -340,13 +343,13 @@ public final class AgentRbacManifests {
     private static List<Rule> leaderElectionRules() {
         String why = "For Roles of applications, such as for leader election: an agent gives only what it has.";
         return List.of(
-                new Rule(
+                Rule.forAnyName(
                         why,
                         List.of("coordination.k8s.io"),
                         List.of("leases"),
                         List.of("get", "list", "watch", "create", "update", "patch", "delete")),
-                new Rule(why, List.of(""), List.of("configmaps"), List.of("update")),
-                new Rule(why, List.of("", "events.k8s.io"), List.of("events"), List.of("create", "patch")));
+                Rule.forAnyName(why, List.of(""), List.of("configmaps"), List.of("update")),
+                Rule.forAnyName(why, List.of("", "events.k8s.io"), List.of("events"), List.of("create", "patch")));
     }
 
     private static Map<String, Set<String>> pluralsByGroup() {

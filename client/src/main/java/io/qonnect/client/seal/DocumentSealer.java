@@ -95,11 +95,8 @@ public final class DocumentSealer {
     }
 
     static Problem tooLarge(int bytes) {
-        return new Problem(
+        return Problem.ofDocument(
                 ErrorCodes.TOO_LARGE,
-                "",
-                0,
-                0,
                 "is " + bytes + " bytes long once its Secrets are sealed",
                 "at most " + StrictDocumentParser.LIMIT + " bytes are taken, and sealing makes a value a third longer",
                 "Make it smaller");

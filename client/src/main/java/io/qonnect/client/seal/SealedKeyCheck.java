@@ -39,11 +39,8 @@ public final class SealedKeyCheck {
         return keyIds(spec).stream()
                 .filter(id -> !sealing.keyIds().contains(id))
                 .findFirst()
-                .map(id -> new Problem(
+                .map(id -> Problem.ofDocument(
                         ErrorCodes.SEALED_KEY,
-                        "",
-                        0,
-                        0,
                         "has values that were sealed for the key " + id,
                         "this federation does not have that key, and seals for "
                                 + sealing.publicKey().id(),

@@ -175,11 +175,8 @@ public final class SecretsFile {
                         sealed.stream().map(SecretsFile::withoutEmptyValues).toList()));
         return isAsWanted
                 ? ReadResult.ok(result)
-                : ReadResult.refused(List.of(new Problem(
+                : ReadResult.refused(List.of(Problem.ofDocument(
                         ErrorCodes.YAML_ALIAS,
-                        "",
-                        0,
-                        0,
                         "shares values of a Secret with other places, through an anchor or a merge key",
                         "a sealed value belongs to one key of one Secret",
                         "Write the values out in each Secret, and remove their anchors")));

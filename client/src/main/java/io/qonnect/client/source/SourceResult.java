@@ -112,7 +112,8 @@ record SourceResult(
     private static @Nullable String whyImpossible(Reading reading, double value) {
         return FactConverter.ifPossible(
                         reading.metric(),
-                        new Fact(value, reading.unit(), FactState.Fresh, reading.source(), null, null))
+                        Fact.builder(value, reading.unit(), FactState.Fresh, reading.source())
+                                .build())
                 .problem();
     }
 

@@ -139,10 +139,10 @@ public final class ClusterDrainStatus {
     public OperationProgress drainProgress() {
         List<String> leaving = DataDrainSentences.movesFrom(view, cluster);
         if (isEmpty() && !leaving.isEmpty()) {
-            return new OperationProgress(OperationProgress.Outcome.Waiting, leaving);
+            return OperationProgress.of(OperationProgress.Outcome.Waiting, leaving);
         }
         if (isEmpty()) {
-            return new OperationProgress(
+            return OperationProgress.of(
                     OperationProgress.Outcome.Done,
                     Stream.concat(Stream.of(cluster + " is empty: no copy is left there"), oldClaimLines().stream())
                             .toList());
@@ -154,11 +154,11 @@ public final class ClusterDrainStatus {
         }
         sentences.addAll(retainedClaimLines);
         if (entries.isEmpty()) {
-            return new OperationProgress(OperationProgress.Outcome.DataLeft, sentences);
+            return OperationProgress.of(OperationProgress.Outcome.DataLeft, sentences);
         }
         boolean ready = ready();
         if (entries.stream().allMatch(this::stuck)) {
-            return new OperationProgress(OperationProgress.Outcome.Pending, sentences);
+            return OperationProgress.of(OperationProgress.Outcome.Pending, sentences);
         }
         boolean open = !ready && entries.stream().allMatch(e -> stuck(e) || isDone(e) || isReplaced(e));
         boolean held = ready

@@ -75,12 +75,7 @@ public record DryRunResult(
             @Nullable String now,
             @Nullable String then,
             @Nullable String slot,
-            @Nullable SiteChanges sites) {
-        /** Creates the place of a component that runs in one cluster. */
-        public Place(String component, @Nullable String now, @Nullable String then) {
-            this(component, now, then, null, null);
-        }
-    }
+            @Nullable SiteChanges sites) {}
 
     /**
      * Creates the result from the decision that the lead would make, for an application without spread components.

@@ -33,8 +33,8 @@ public record OperationProgress(
         sentences = List.copyOf(sentences);
     }
 
-    public OperationProgress(Outcome outcome, List<String> sentences) {
-        this(outcome, sentences, null);
+    public static OperationProgress of(Outcome outcome, List<String> sentences) {
+        return new OperationProgress(outcome, sentences, null);
     }
 
     /** The outcome, or Waiting as long as there is none. */
@@ -62,7 +62,7 @@ public record OperationProgress(
                     + " back the node; see \"Terminating\" in docs/runbook.md.";
 
     private static OperationProgress of(Outcome outcome, String... sentences) {
-        return new OperationProgress(outcome, List.of(sentences));
+        return of(outcome, List.of(sentences));
     }
 
     /**
@@ -84,7 +84,7 @@ public record OperationProgress(
     public static OperationProgress ofSpec(FederationView view, AppKey key, long offset, ChangeVerdict verdict) {
         DeadLetter refusal = verdict.refusal();
         if (refusal != null) {
-            return new OperationProgress(Outcome.Refused, refusal.problems());
+            return of(Outcome.Refused, refusal.problems());
         }
         Wish wish = verdict.wish();
         if (wish == null || verdict.outcome() == ChangeVerdict.Outcome.Waiting) {
@@ -134,7 +134,7 @@ public record OperationProgress(
                 .map(OperationProgress::pending)
                 .toList();
         if (!pending.isEmpty()) {
-            return new OperationProgress(ifPending, pending);
+            return of(ifPending, pending);
         }
         List<String> open =
                 components.stream().flatMap(c -> awaited(view, c).stream()).toList();
@@ -142,7 +142,7 @@ public record OperationProgress(
             return new OperationProgress(Outcome.Waiting, open, StartFailureHints.advice(components));
         }
         boolean partial = components.stream().anyMatch(c -> c.state() == AppState.Partial);
-        return new OperationProgress(
+        return of(
                 partial ? ifPending : Outcome.Done,
                 components.stream()
                         .map(c -> c.component() + " " + result(c) + nothingAdopted(c))
@@ -216,7 +216,7 @@ public record OperationProgress(
         if (refused.filter(deadLetter -> List.of(ErrorCodes.GENERATION_CONFLICT, ErrorCodes.APPLICATION_OWNED)
                         .contains(deadLetter.code()))
                 .isPresent()) {
-            return new OperationProgress(Outcome.Refused, refused.get().problems());
+            return of(Outcome.Refused, refused.get().problems());
         }
         if (refused.isPresent()) {
             return of(
@@ -247,7 +247,7 @@ public record OperationProgress(
                 && decision.get().copies().stream()
                         .allMatch(c -> c.state() == CopyState.Retired && !isReady(view, c.cluster()));
         return allLost
-                ? new OperationProgress(Outcome.OpenOnLostCluster, blockedRemovals(view, key))
+                ? of(Outcome.OpenOnLostCluster, blockedRemovals(view, key))
                 : new OperationProgress(
                         Outcome.Waiting,
                         List.of(left.stream().map(OperationProgress::line).collect(Collectors.joining("; "))),

@@ -35,7 +35,7 @@ public final class PauseProgress {
         String name = DisplayFormatter.app(application);
         Decision decision = view.decisionState().decision(application).orElse(null);
         if (decision == null || decision.deleted()) {
-            return new OperationProgress(Outcome.Refused, List.of(name + " was deleted meanwhile."));
+            return OperationProgress.of(Outcome.Refused, List.of(name + " was deleted meanwhile."));
         }
         Pause pause = decision.pause();
         if ((pause != null) != paused) {
@@ -48,9 +48,9 @@ public final class PauseProgress {
                 .distinct()
                 .toList();
         return unconfirmed.isEmpty()
-                ? new OperationProgress(
+                ? OperationProgress.of(
                         Outcome.Done, List.of(name + " is " + (pause == null ? "not paused" : describe(pause))))
-                : new OperationProgress(Outcome.Waiting, unconfirmed);
+                : OperationProgress.of(Outcome.Waiting, unconfirmed);
     }
 
     /** Returns the clusters whose agents have yet to confirm. Sites are named together, and those that are offline not at all. */

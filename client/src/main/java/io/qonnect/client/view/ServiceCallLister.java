@@ -63,17 +63,6 @@ public final class ServiceCallLister {
             boolean fails,
             boolean unanswered,
             List<String> sites) {
-        Call(
-                String caller,
-                String from,
-                String service,
-                @Nullable String to,
-                @Nullable String way,
-                @Nullable String obstacle,
-                boolean fails,
-                boolean unanswered) {
-            this(caller, from, service, to, way, obstacle, fails, unanswered, List.of());
-        }
 
         /** Returns the calling cluster, or the first few of the calling sites. */
         public String origin() {
@@ -259,7 +248,8 @@ public final class ServiceCallLister {
                 PLACEHOLDER + binding.map(one -> ": " + one.host()).orElse(""),
                 null,
                 false,
-                own.copies().isDown(dependency.target()));
+                own.copies().isDown(dependency.target()),
+                List.of());
     }
 
     /** Returns the calls that QONNECT routes to a Service of another application. */
@@ -295,7 +285,8 @@ public final class ServiceCallLister {
                 fails ? null : LINKED,
                 fails ? "do not arrive. Ask an operator or the Service's owner for the reason" : null,
                 fails,
-                calls.stream().allMatch(Call::unanswered)));
+                calls.stream().allMatch(Call::unanswered),
+                List.of()));
     }
 
     /** Returns a call that QONNECT does not route. It is blocked if caller and callee are in different clusters. */
@@ -321,7 +312,8 @@ public final class ServiceCallLister {
                     ServiceRoute.LOCAL + ", not linked",
                     null,
                     false,
-                    unanswered));
+                    unanswered,
+                    List.of()));
         }
         if (places.isEmpty() && !call.providers().isEmpty()) {
             return Optional.empty();
@@ -334,6 +326,7 @@ public final class ServiceCallLister {
                 null,
                 "are not linked, because " + call.why(),
                 caller.state() == CopyState.Serving,
-                unanswered));
+                unanswered,
+                List.of()));
     }
 }

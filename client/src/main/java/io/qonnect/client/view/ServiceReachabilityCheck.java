@@ -99,10 +99,11 @@ record ServiceReachabilityCheck(
                     null,
                     "do not arrive: " + provider.name() + " answers only at its own sites",
                     fails && !copies.of(provider.name()).isEmpty(),
-                    unanswered);
+                    unanswered,
+                    List.of());
         }
         if (chosen == null || chosen.equals(from)) {
-            return new Call(caller.component(), from, name, to, way, null, false, unanswered);
+            return new Call(caller.component(), from, name, to, way, null, false, unanswered, List.of());
         }
         ComponentSpec own = calling.spec.component(caller.component()).orElseThrow();
         // calls do not count as failing if neither cluster has a connectivity driver, because the clusters may be
@@ -121,7 +122,7 @@ record ServiceReachabilityCheck(
                 : !(dropped.isPresent() && route.cluster().equals(chosen))
                         && reachability.whyUnreachable(service, from, route, 1).isEmpty();
         boolean callsFail = isCalling && obstacle != null && !arrives;
-        return new Call(caller.component(), from, name, to, way, obstacle, callsFail, unanswered);
+        return new Call(caller.component(), from, name, to, way, obstacle, callsFail, unanswered, List.of());
     }
 
     /** Returns the cluster that should answer a caller; null = none. Of several slots, that is the one which its route uses. */

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +52,8 @@ public final class SiteExplainer {
         ClusterProfile profile = cluster.profile();
         return Optional.ofNullable(cluster.registration())
                 .map(registration -> (profile == null
-                                ? new ClusterAttributes(cluster.name(), registration.tier(), Map.of(), List.of())
+                                ? new ClusterAttributes(
+                                        cluster.name(), registration.tier(), Map.of(), List.of(), false, Set.of())
                                 : ClusterAttributes.of(profile))
                         .with(registration));
     }
@@ -65,7 +67,7 @@ public final class SiteExplainer {
                 examples.add(exception);
             }
         }
-        return new ComponentScores(component, List.of(), sites, reasons, examples);
+        return ComponentScores.withoutOffers(component, List.of(), sites, reasons, examples);
     }
 
     /** Returns the sentence that sums up where a component runs. */

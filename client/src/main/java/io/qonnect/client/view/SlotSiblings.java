@@ -64,6 +64,7 @@ public record SlotSiblings(
                 open.size(),
                 all.reasons(),
                 all.rejections(),
-                all.offersFrom(clusters.get(slot)));
+                all.offersFrom(clusters.get(slot)),
+                List.of());
     }
 }

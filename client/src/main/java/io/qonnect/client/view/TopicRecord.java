@@ -21,21 +21,9 @@ public record TopicRecord(
         @Nullable String version,
         boolean ofEarlierRelease) {
 
-    /** Creates a record that is not known to be of an earlier release. */
-    public TopicRecord(
-            String topic,
-            int partition,
-            long offset,
-            long timestamp,
-            @Nullable String key,
-            byte @Nullable [] value,
-            @Nullable String version) {
-        this(topic, partition, offset, timestamp, key, value, version, false);
-    }
-
     /** Creates a record that does not name the QONNECT version of the process that wrote it. */
-    public TopicRecord(
+    public static TopicRecord withoutHeaders(
             String topic, int partition, long offset, long timestamp, @Nullable String key, byte @Nullable [] value) {
-        this(topic, partition, offset, timestamp, key, value, null);
+        return new TopicRecord(topic, partition, offset, timestamp, key, value, null, false);
     }
 }

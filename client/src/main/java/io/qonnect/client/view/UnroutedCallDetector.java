@@ -45,9 +45,6 @@ public final class UnroutedCallDetector {
             Set<String> providers,
             String why,
             boolean hidden) {
-        UnlinkedCall(String caller, @Nullable AppKey application, String host, Set<String> providers, String why) {
-            this(caller, application, host, providers, why, false);
-        }
 
         private Warning warning() {
             WarningCode code = hidden
@@ -137,7 +134,7 @@ public final class UnroutedCallDetector {
                         && !providers.contains(caller)
                         && graph.isKnownToCall(caller, service)) {
                     String why = never.orElseGet(() -> notNamed(graph, service));
-                    found.add(new UnlinkedCall(caller, null, service.name(), providers, why));
+                    found.add(new UnlinkedCall(caller, null, service.name(), providers, why, false));
                 }
             }
             found.addAll(foreign(application, spec, component, graph.mentions(caller), others, visibility));
@@ -192,7 +189,12 @@ public final class UnroutedCallDetector {
                                 : Optional.empty())
                         .filter(why -> named || mentioned)
                         .ifPresent(why -> found.add(new UnlinkedCall(
-                                caller.name(), key, foreign.host(), providers(new CallGraph(other), service), why)));
+                                caller.name(),
+                                key,
+                                foreign.host(),
+                                providers(new CallGraph(other), service),
+                                why,
+                                false)));
             }
         }
         missing.forEach(service -> found.add(new UnlinkedCall(
@@ -201,7 +203,8 @@ public final class UnroutedCallDetector {
                 service.host(),
                 Set.of(),
                 "no other application " + name(service.application()) + " with a Service " + service.service()
-                        + " is published")));
+                        + " is published",
+                false)));
         return found;
     }
 

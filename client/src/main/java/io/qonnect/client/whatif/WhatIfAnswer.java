@@ -40,20 +40,6 @@ public record WhatIfAnswer(
         List<String> commands,
         @JsonIgnore @Nullable SourceData basis,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Sites> sites) {
-    /** Creates an answer in which no site changes. */
-    public WhatIfAnswer(
-            List<Move> moves,
-            List<Unplaced> unplaced,
-            List<Blocked> blocked,
-            List<String> contested,
-            EstimatedConsumption before,
-            EstimatedConsumption after,
-            EstimatedConsumption change,
-            List<String> remarks,
-            List<String> commands,
-            @Nullable SourceData basis) {
-        this(moves, unplaced, blocked, contested, before, after, change, remarks, commands, basis, List.of());
-    }
 
     public WhatIfAnswer {
         sites = sites == null ? List.of() : sites;
@@ -72,12 +58,7 @@ public record WhatIfAnswer(
             @Nullable String from,
             String to,
             String why,
-            @Nullable String slot) {
-        /** Creates the move of a component that runs in one cluster. */
-        public Move(AppKey application, String component, @Nullable String from, String to, String why) {
-            this(application, component, from, to, why, null);
-        }
-    }
+            @Nullable String slot) {}
 
     /**
      * A component, or one of its numbered slots, that finds no cluster.
@@ -95,11 +76,6 @@ public record WhatIfAnswer(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> remaining) {
         public Unplaced {
             remaining = remaining == null ? List.of() : List.copyOf(remaining);
-        }
-
-        /** Creates the entry of a component that runs in one cluster. */
-        public Unplaced(AppKey application, String component, @Nullable String from, String why) {
-            this(application, component, from, why, null, List.of());
         }
     }
 

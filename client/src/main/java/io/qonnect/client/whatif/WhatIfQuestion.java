@@ -2,6 +2,7 @@ package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.quantity.Amount;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param uncordoned clusters that accept new components again
  * @param placements changes of the rules by which applications restrict their clusters
  */
+@Value.Builder
+@RecordStyle
 public record WhatIfQuestion(
         List<String> lost,
         List<String> drained,
@@ -30,9 +34,9 @@ public record WhatIfQuestion(
         List<Weights> weights,
         @Nullable Boolean cloudEstimates,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> uncordoned,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlacementChange> placements) {
-    public static final WhatIfQuestion NONE =
-            new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<PlacementChange> placements)
+        implements WithWhatIfQuestion {
+    public static final WhatIfQuestion NONE = WhatIfQuestion.builder().build();
 
     /**
      * A hypothetical value of a cluster's metric. Exactly one of factor and value is given.
@@ -77,38 +81,17 @@ public record WhatIfQuestion(
         cloudEstimates = Boolean.TRUE.equals(cloudEstimates) ? Boolean.TRUE : null;
     }
 
-    /** Creates a question that leaves the estimates for clouds, cordons and placement rules as they are. */
-    public WhatIfQuestion(
-            List<String> lost,
-            List<String> drained,
-            List<String> cordoned,
-            List<Value> values,
-            List<AddedCluster> added,
-            List<Weights> weights) {
-        this(lost, drained, cordoned, values, added, weights, null, List.of(), List.of());
-    }
-
-    public WhatIfQuestion withCloudEstimates(boolean on) {
-        return new WhatIfQuestion(lost, drained, cordoned, values, added, weights, on, uncordoned, placements);
-    }
-
-    public WhatIfQuestion withUncordoned(List<String> clusters) {
-        return new WhatIfQuestion(
-                lost, drained, cordoned, values, added, weights, cloudEstimates, clusters, placements);
-    }
-
-    public WhatIfQuestion withPlacements(List<PlacementChange> changes) {
-        return new WhatIfQuestion(lost, drained, cordoned, values, added, weights, cloudEstimates, uncordoned, changes);
-    }
-
-    public WhatIfQuestion withAdded(List<AddedCluster> clusters) {
-        return new WhatIfQuestion(
-                lost, drained, cordoned, values, clusters, weights, cloudEstimates, uncordoned, placements);
-    }
-
-    public WhatIfQuestion withWeights(List<Weights> changes) {
-        return new WhatIfQuestion(
-                lost, drained, cordoned, values, added, changes, cloudEstimates, uncordoned, placements);
+    /** Returns a builder for a question that changes nothing. */
+    public static WhatIfQuestionBuilder builder() {
+        return new WhatIfQuestionBuilder()
+                .lost(List.of())
+                .drained(List.of())
+                .cordoned(List.of())
+                .values(List.of())
+                .added(List.of())
+                .weights(List.of())
+                .uncordoned(List.of())
+                .placements(List.of());
     }
 
     /** Returns the number of changes. */
@@ -139,26 +122,26 @@ public record WhatIfQuestion(
     }
 
     public static WhatIfQuestion ofLostClusters(String... clusters) {
-        return new WhatIfQuestion(List.of(clusters), List.of(), List.of(), List.of(), List.of(), List.of());
+        return WhatIfQuestion.builder().lost(List.of(clusters)).build();
     }
 
     public static WhatIfQuestion draining(String... clusters) {
-        return new WhatIfQuestion(List.of(), List.of(clusters), List.of(), List.of(), List.of(), List.of());
+        return WhatIfQuestion.builder().drained(List.of(clusters)).build();
     }
 
     public static WhatIfQuestion cordoning(String... clusters) {
-        return new WhatIfQuestion(List.of(), List.of(), List.of(clusters), List.of(), List.of(), List.of());
+        return WhatIfQuestion.builder().cordoned(List.of(clusters)).build();
     }
 
     public static WhatIfQuestion of(Value... values) {
-        return new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(values), List.of(), List.of());
+        return WhatIfQuestion.builder().values(List.of(values)).build();
     }
 
     public static WhatIfQuestion of(AddedCluster added) {
-        return new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(), List.of(added), List.of());
+        return WhatIfQuestion.builder().added(List.of(added)).build();
     }
 
     public static WhatIfQuestion of(Weights weights) {
-        return new WhatIfQuestion(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(weights));
+        return WhatIfQuestion.builder().weights(List.of(weights)).build();
     }
 }

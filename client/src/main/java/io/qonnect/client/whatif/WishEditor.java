@@ -113,6 +113,7 @@ final class WishEditor {
     /** Returns a problem without its line number, because the document was generated and not written by the user. */
     private static String withoutPosition(Problem problem) {
         String path = problem.path().replace("spec.qos.", "");
-        return new Problem(problem.code(), path, 0, 0, problem.found(), problem.allowed(), problem.fix()).sentence();
+        return Problem.atPath(problem.code(), path, problem.found(), problem.allowed(), problem.fix())
+                .sentence();
     }
 }

@@ -379,7 +379,8 @@ class AdvisorTest {
                 EstimatedConsumption.of("USD", 2).minus(EstimatedConsumption.of("EUR", 1)),
                 List.of(),
                 List.of(),
-                null);
+                null,
+                List.of());
 
         assertThat(Saving.of(answer, any -> true)).isEmpty();
     }

@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 
 class BackupTenantsTest {
     private static final Tenant.Quota BASIC = new Tenant.Quota(2, null, null, null, false, null);
-    private static final Tenant FALLBACK = new Tenant(Tenant.DEFAULT, 0, false, List.of(), List.of(), List.of(), BASIC);
-    private static final Tenant PLAIN = new Tenant("plain", 0, false, List.of("edge"), List.of(), List.of(), BASIC);
+    private static final Tenant FALLBACK =
+            Tenant.builder(Tenant.DEFAULT, 0).quota(BASIC).build();
+    private static final Tenant PLAIN =
+            Tenant.builder("plain", 0).clusters(List.of("edge")).quota(BASIC).build();
     private static final Tenant SHOP = new Tenant(
             "shop",
             0,
@@ -32,7 +34,7 @@ class BackupTenantsTest {
     private static String backup(Tenant... tenants) {
         FederationView view = new FederationView();
         for (Tenant tenant : tenants) {
-            view.accept(new TopicRecord(Topics.TENANTS, 0, 0, 0, tenant.namespace(), Json.bytes(tenant)));
+            view.accept(TopicRecord.withoutHeaders(Topics.TENANTS, 0, 0, 0, tenant.namespace(), Json.bytes(tenant)));
         }
         return Backup.of(view).text();
     }

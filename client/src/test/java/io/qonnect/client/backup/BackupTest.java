@@ -32,7 +32,7 @@ class BackupTest {
         for (String line : Files.readAllLines(Path.of("../cli/src/test/released/7b448fcf/topics.jsonl"))) {
             JsonNode record = Json.mapper().readTree(line);
             String value = record.path("payload").textValue();
-            view.accept(new TopicRecord(
+            view.accept(TopicRecord.withoutHeaders(
                     record.get("topic").asText(),
                     0,
                     record.get("offset").asLong(),
@@ -109,7 +109,7 @@ class BackupTest {
 
         Wish marked =
                 old.withSpec(old.wanted().orElseThrow().withCallsNeedingConsent(List.of("db.bank", "vault.bank")));
-        view.accept(new TopicRecord(Topics.APPLICATIONS, 0, 0, 0, key.toString(), Json.bytes(marked)));
+        view.accept(TopicRecord.withoutHeaders(Topics.APPLICATIONS, 0, 0, 0, key.toString(), Json.bytes(marked)));
         var sent = new org.apache.kafka.common.header.internals.RecordHeaders();
         Backup.parse(Backup.of(view).text())
                 .headers(key, null)
@@ -129,7 +129,7 @@ class BackupTest {
         ApplicationSpec plain = wish.wanted().orElseThrow();
         ApplicationSpec spec = plain.withLabels(Map.of("team", "retail"))
                 .withMovesByHand(Map.of(plain.components().get(0).name(), "fog-2"));
-        view.accept(new TopicRecord(
+        view.accept(TopicRecord.withoutHeaders(
                 Topics.APPLICATIONS,
                 0,
                 1000,

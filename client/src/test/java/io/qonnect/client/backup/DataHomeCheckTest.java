@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class DataHomeCheckTest {
     private static RestorePlan plan(FederationView view) {
-        Backup backup = new Backup(
+        Backup backup = TestBackups.backup(
                 List.of(),
                 Map.of(
                         DataFederation.APP,
@@ -51,7 +51,7 @@ class DataHomeCheckTest {
 
     private static RestorePlan planWithoutData(DataFederation federation, String fields) {
         ApplicationSpec earlier = spec("", component("db", fields, statefulSet("db")));
-        Backup backup = new Backup(
+        Backup backup = TestBackups.backup(
                 List.of(), Map.of(DataFederation.APP, ApplicationExporter.document(DataFederation.APP, earlier)));
         return RestorePlan.of(backup, Map.of(), Map.of(), List.of()).requiringData(federation.view());
     }

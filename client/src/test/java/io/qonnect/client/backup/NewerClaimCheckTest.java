@@ -79,23 +79,27 @@ class NewerClaimCheckTest {
         List<ObjectReport> objects = Stream.of(ids)
                 .map(id -> new ObjectReport(ObjectIds.kind(id), ObjectIds.name(id), ObjectReport.State.Ready, null))
                 .toList();
-        return new ComponentReport(
-                        SHOP.component("web"), new Stamp(1, 1), 9, CopyCondition.Available, true, 1, 1, null, null)
-                .withDetails(new CopyDetails(objects, unnamed, List.of(), 0, 0));
+        return ComponentReport.builder(SHOP.component("web"), new Stamp(1, 1), 9, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .details(new CopyDetails(objects, unnamed, List.of(), 0, 0))
+                .build();
     }
 
     private static RestorePlan plan(ComponentReport report, String... components) {
         FederationView view = new FederationView();
         ClusterRegistration edge = ClusterRegistration.open("edge", Tier.edge, null, null, Map.of(), Map.of());
-        view.accept(new TopicRecord(Topics.CLUSTERS, 0, 0, 0, "edge", Json.bytes(edge)));
-        view.accept(new TopicRecord(
+        view.accept(TopicRecord.withoutHeaders(Topics.CLUSTERS, 0, 0, 0, "edge", Json.bytes(edge)));
+        view.accept(TopicRecord.withoutHeaders(
                 Topics.reports("edge"),
                 0,
                 0,
                 0,
                 Report.COMPONENT_KEY + report.component(),
                 Json.bytes(Report.of("agent", 1, report))));
-        Backup backup = new Backup(List.of(), Map.of(SHOP, ApplicationExporter.document(SHOP, spec("", components))));
+        Backup backup =
+                TestBackups.backup(List.of(), Map.of(SHOP, ApplicationExporter.document(SHOP, spec("", components))));
         return RestorePlan.of(backup, Map.of(), Map.of(), List.of()).requiringData(view);
     }
 }

@@ -53,7 +53,8 @@ class RestoreKeyCheckTest {
 
     private Backup backup() throws SealException {
         return Backup.parse(
-                new Backup(List.of(), Map.of(SHOP, document(SHOP, keys), BLOG, document(BLOG, null))).text());
+                TestBackups.backup(List.of(), Map.of(SHOP, document(SHOP, keys), BLOG, document(BLOG, null)))
+                        .text());
     }
 
     private RestoreKeyCheck check() throws SealException {
@@ -65,13 +66,14 @@ class RestoreKeyCheckTest {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, 0, 0, key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, 0, 0, key, Json.bytes(value)));
     }
 
     @Test
     void onlyTheHeaderOfASealedBackupNamesKeys() throws SealException {
         assertThat(backup().text().lines().findFirst().orElseThrow()).contains("\"keys\":[\"" + id + "\"]");
-        assertThat(new Backup(List.of(), Map.of(BLOG, document(BLOG, null))).text())
+        assertThat(TestBackups.backup(List.of(), Map.of(BLOG, document(BLOG, null)))
+                        .text())
                 .doesNotContain("\"keys\"");
     }
 

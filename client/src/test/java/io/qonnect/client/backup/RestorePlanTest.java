@@ -20,7 +20,7 @@ class RestorePlanTest {
     private final Backup backup = backup(line("shop", "x"), line("bank", "x"), line("blog", "x"));
     private final Map<AppKey, Wish> known = Map.of(
             SHOP,
-            new Wish(SHOP, 7, ApplicationSpecHasher.DELETED, true, null),
+            Wish.builder(SHOP, 7, ApplicationSpecHasher.DELETED).deleted(true).build(),
             BANK,
             ApplicationReader.read(line("bank", "y").getBytes(StandardCharsets.UTF_8))
                     .orElseThrow()

@@ -63,7 +63,7 @@ class RolloutBackupTest {
     }
 
     private static TopicRecord record(String topic, String key, Object value) {
-        return new TopicRecord(topic, 0, 0, 0, key, Json.bytes(value));
+        return TopicRecord.withoutHeaders(topic, 0, 0, 0, key, Json.bytes(value));
     }
 
     private void publish(Wish wish) {
@@ -86,8 +86,11 @@ class RolloutBackupTest {
     }
 
     private void reports(String cluster, long generation, CopyCondition condition) {
-        ComponentReport report = new ComponentReport(
-                SHOP.component("till"), new Stamp(1, 1), generation, condition, true, 1, 1, null, null);
+        ComponentReport report = ComponentReport.builder(SHOP.component("till"), new Stamp(1, 1), generation, condition)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
         view.accept(record(
                 Topics.CLUSTERS,
                 cluster,
@@ -128,7 +131,9 @@ class RolloutBackupTest {
         publish(wish(7, ALL));
         decide(Rollout.State.RolledBack, 4, 7);
         Backup backup = Backup.parse(text());
-        publish(new Wish(SHOP, 9, ApplicationSpecHasher.DELETED, true, null));
+        publish(Wish.builder(SHOP, 9, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .build());
 
         assertThat(backup.baseline(SHOP, view).orElseThrow().generation()).isEqualTo(9);
     }

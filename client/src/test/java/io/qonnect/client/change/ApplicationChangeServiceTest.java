@@ -200,7 +200,7 @@ class ApplicationChangeServiceTest {
         assertThat(service.check(request).problems())
                 .extracting(Problem::code)
                 .containsExactly(ErrorCodes.OBJECT_OWNED);
-        pending.add(new TopicRecord(Topics.SPECS, 0, 8, 0, "shop/old", null));
+        pending.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 8, 0, "shop/old", null));
         assertThat(service.check(request).problems()).isEmpty();
     }
 
@@ -244,7 +244,7 @@ class ApplicationChangeServiceTest {
 
         put(
                 Topics.EVENTS,
-                new Event(
+                Event.of(
                         Instant.EPOCH,
                         Event.Severity.Normal,
                         EventReasons.SPEC_UNCHANGED,
@@ -276,7 +276,7 @@ class ApplicationChangeServiceTest {
     }
 
     private Tenant tenant(String... clusters) {
-        Tenant tenant = new Tenant("shop", 1, false, List.of(clusters), List.of(), List.of(), Tenant.Quota.NONE);
+        Tenant tenant = Tenant.builder("shop", 1).clusters(List.of(clusters)).build();
         put(Topics.TENANTS, tenant);
         return tenant;
     }
@@ -287,7 +287,7 @@ class ApplicationChangeServiceTest {
     }
 
     private void put(String topic, Object value) {
-        view.accept(new TopicRecord(topic, 0, 0, 0, "", Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, 0, 0, "", Json.bytes(value)));
     }
 
     private static String component(String... manifests) {

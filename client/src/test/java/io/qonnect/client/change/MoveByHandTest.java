@@ -23,11 +23,11 @@ import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.problem.Problem;
@@ -59,7 +59,7 @@ class MoveByHandTest {
     private long offset;
 
     private void take(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, 0, key, Json.bytes(value)));
     }
 
     private static ReadResult<Application> read(String metadata, String moreManifests) {
@@ -92,16 +92,11 @@ class MoveByHandTest {
                     Report.of(
                             "a",
                             1,
-                            new NodeReport(
-                                    "n",
-                                    true,
-                                    true,
-                                    true,
-                                    profile.capacity().allocatable(),
-                                    Resources.ZERO,
-                                    Map.of(),
-                                    Map.of())));
-            take(reports, "heartbeat", Report.of("a", 2, new Heartbeat(250, true, false, null)));
+                            NodeReport.builder("n")
+                                    .allocatable(profile.capacity().allocatable())
+                                    .requested(Resources.ZERO)
+                                    .build()));
+            take(reports, "heartbeat", Report.of("a", 2, Heartbeat.builder(250).build()));
         }
         take(Topics.APPLICATIONS, SHOP.toString(), wish);
         offset = 0;
@@ -120,7 +115,7 @@ class MoveByHandTest {
                                 .wasAvailable(true)
                                 .claims(moreManifests.equals(CLAIM))
                                 .build()))
-                        .choices(List.of(new ClusterChoice("web", "fog-energy", null, 1, List.of())))
+                        .choices(List.of(TestRecords.choice("web", "fog-energy", null, 1, List.of())))
                         .build());
         return wish.wanted().orElseThrow();
     }
@@ -151,7 +146,7 @@ class MoveByHandTest {
     @ValueSource(strings = {"fog-cost", "edge-performance", "fog-energy"})
     void goesToTheChosenClusterWhateverItsScoreOrTier(String cluster) {
         assertThat(move(serving(""), cluster).places())
-                .containsExactly(new DryRunResult.Place("web", "fog-energy", cluster));
+                .containsExactly(new DryRunResult.Place("web", "fog-energy", cluster, null, null));
     }
 
     @ParameterizedTest
@@ -174,7 +169,7 @@ class MoveByHandTest {
     @Test
     void goesOnServingWhileTheChosenClusterIsGone() {
         assertThat(outlook(serving("").withMovesByHand(Map.of("web", "gone"))).places())
-                .containsExactly(new DryRunResult.Place("web", "fog-energy", "fog-energy"));
+                .containsExactly(new DryRunResult.Place("web", "fog-energy", "fog-energy", null, null));
     }
 
     @Test
@@ -252,7 +247,7 @@ class MoveByHandTest {
     @Test
     void waitsWithAHintWhileStreamsHasNotStoredTheMove() {
         serving("");
-        OperationProgress waiting = new OperationProgress(OperationProgress.Outcome.Waiting, List.of("waiting"));
+        OperationProgress waiting = OperationProgress.of(OperationProgress.Outcome.Waiting, List.of("waiting"));
         assertThat(new MoveByHand(SHOP, "web", "fog-cost")
                         .progress(view, waiting)
                         .help())
@@ -265,7 +260,7 @@ class MoveByHandTest {
                 Topics.APPLICATIONS,
                 SHOP.toString(),
                 new Application(SHOP, serving("").withMovesByHand(Map.of("web", "fog-cost"))).wish(8));
-        OperationProgress served = new OperationProgress(OperationProgress.Outcome.Done, List.of());
+        OperationProgress served = OperationProgress.of(OperationProgress.Outcome.Done, List.of());
         assertThat(new MoveByHand(SHOP, "web", "fog-cost")
                         .progress(view, served)
                         .outcome())
@@ -277,7 +272,7 @@ class MoveByHandTest {
         ApplicationSpec confined =
                 new ClusterLimit(List.of("fog-energy")).applyTo(serving("").withMovesByHand(Map.of("web", "fog-cost")));
         assertThat(outlook(confined).places())
-                .containsExactly(new DryRunResult.Place("web", "fog-energy", "fog-energy"));
+                .containsExactly(new DryRunResult.Place("web", "fog-energy", "fog-energy", null, null));
     }
 
     private static ApplicationSpec spread(ApplicationSpec spec, Spread spread) {

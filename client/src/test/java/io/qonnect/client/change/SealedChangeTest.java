@@ -26,6 +26,7 @@ import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
@@ -79,7 +80,7 @@ class SealedChangeTest {
 
                 @Override
                 public long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-                    specs.add(new TopicRecord(Topics.SPECS, 0, 20, 0, application.toString(), value));
+                    specs.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 20, 0, application.toString(), value));
                     return 20;
                 }
             },
@@ -87,7 +88,7 @@ class SealedChangeTest {
 
     @BeforeEach
     void announceTheKey() {
-        put(Topics.KEYS, SealingStatus.KEY, new SealingStatus(keys.newest(), keys.keyIds(), false, false));
+        put(Topics.KEYS, SealingStatus.KEY, TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, false));
     }
 
     @ParameterizedTest
@@ -243,7 +244,7 @@ class SealedChangeTest {
                                 List.of())));
 
         ApplicationChange kept = service.keepGeneratedValues(
-                        new ApplicationChange(rendered.request(), Json.bytes(document)), note -> {})
+                        new ApplicationChange(rendered.request(), Json.bytes(document), false), note -> {})
                 .orElseThrow();
         service.send(kept);
 
@@ -286,7 +287,7 @@ class SealedChangeTest {
     }
 
     private void put(String topic, String key, Object value) {
-        TopicRecord record = new TopicRecord(topic, 0, 0, 0, key, Json.bytes(value));
+        TopicRecord record = TopicRecord.withoutHeaders(topic, 0, 0, 0, key, Json.bytes(value));
         view.accept(record);
         versions.accept(record);
     }

@@ -20,6 +20,7 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -60,7 +61,7 @@ class ApplicationStatusChecksTest {
     @Test
     void namesAPauseAndWhatItHolds() {
         PendingComponent held =
-                new PendingComponent("details", Map.of(PendingComponent.PAUSED, 1), "details stays in fog-cost");
+                PendingComponent.of("details", Map.of(PendingComponent.PAUSED, 1), "details stays in fog-cost");
         decide(decision("details", "fog-cost").pending(List.of(held)).pause(new Pause(Fixture.AT, "ada")));
 
         assertThat(fixture.complaints())
@@ -136,7 +137,7 @@ class ApplicationStatusChecksTest {
         fixture.put(
                 Topics.reports("fog-cost"),
                 Report.EXPIRING_KEY,
-                Report.of("i", 2, new Heartbeat(1000, true, false), kept));
+                Report.of("i", 2, Heartbeat.builder(1000).build(), kept));
 
         assertThat(fixture.complaints()).isEmpty();
         assertThat(fixture.diagnosis().findings())
@@ -195,7 +196,7 @@ class ApplicationStatusChecksTest {
                     .replicas(1)
                     .request(Resources.ZERO)
                     .build());
-            choices.add(new ClusterChoice(places[i], places[i + 1], null, 1, List.of()));
+            choices.add(TestRecords.choice(places[i], places[i + 1], null, 1, List.of()));
         }
         return fixture.nextDecision().copies(copies).choices(choices);
     }
@@ -205,8 +206,11 @@ class ApplicationStatusChecksTest {
     }
 
     private static ComponentReport available() {
-        return new ComponentReport(
-                Bookinfo.KEY.component("details"), STAMP, 3, CopyCondition.Available, true, 1, 1, null, null);
+        return ComponentReport.builder(Bookinfo.KEY.component("details"), STAMP, 3, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
     }
 
     private void report(ComponentReport body) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.SharedObjectFinder;
@@ -18,7 +17,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
@@ -61,15 +60,15 @@ class ConnectionChecksTest {
                 Topics.CLUSTERS,
                 cluster,
                 ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
-                        .withConnectivity(new Connectivity(null, network, null, Map.of())));
+                        .withConnectivity(TestRecords.connectivity(null, network, null, Map.of())));
         fixture.put(
                 Topics.reports(cluster),
                 Report.HEARTBEAT_KEY,
-                Report.of("i", 2, new Heartbeat(1000, true, false, null, null, true, null)));
+                Report.of("i", 2, Heartbeat.builder(1000).takesLinks(true).build()));
     }
 
     private void report(String cluster, String pods, String to, @Nullable String failure) {
-        ProbePeers.Peer peer = new ProbePeers.Peer(to, "pod addresses", "10.2.0.9", 7946);
+        ProbePeers.Peer peer = TestRecords.peer(to, "pod addresses", "10.2.0.9", 7946);
         List<NetworkReport.Connection> connections =
                 List.of(new NetworkReport.Connection(peer, failure == null ? 1.5 : null, 0, failure));
         fixture.put(
@@ -126,11 +125,11 @@ class ConnectionChecksTest {
                     cluster,
                     ClusterRegistrationEditor.apply(open, Map.of("connectivity", driver, "network", cluster)));
         }
-        ServedApi api = new ServedApi("v1.33.0", Map.of(served, List.of("ServiceExport")));
+        ServedApi api = TestRecords.servedApi("v1.33.0", Map.of(served, List.of("ServiceExport")));
         fixture.put(
                 Topics.reports(FOG),
                 Report.HEARTBEAT_KEY,
-                Report.of("i", 4, new Heartbeat(1000, true, false, null, null, true, null), api));
+                Report.of("i", 4, Heartbeat.builder(1000).takesLinks(true).build(), api));
 
         assertThat(fixture.complaints())
                 .hasSize(missing.isEmpty() ? 0 : 1)
@@ -167,7 +166,10 @@ class ConnectionChecksTest {
 
     @Test
     void namesAgentWithoutDrivers() {
-        fixture.put(Topics.reports(EDGE), Report.HEARTBEAT_KEY, Report.of("old", 1, new Heartbeat(1000, true, false)));
+        fixture.put(
+                Topics.reports(EDGE),
+                Report.HEARTBEAT_KEY,
+                Report.of("old", 1, Heartbeat.builder(1000).build()));
 
         assertThat(fixture.complaints())
                 .singleElement()
@@ -231,8 +233,10 @@ class ConnectionChecksTest {
     private static ComponentSpec with(ComponentSpec component, JsonNode object) {
         List<JsonNode> manifests = new ArrayList<>(component.manifests());
         manifests.add(object);
-        return new ComponentSpec(
-                component.name(), component.tiers(), 1, Bookinfo.REQUEST, ClusterAffinity.ANY, List.of(), manifests);
+        return ComponentSpec.builder(component.name(), 1, Bookinfo.REQUEST)
+                .tiers(component.tiers())
+                .manifests(manifests)
+                .build();
     }
 
     private void placeDetailsInFogAndRatingsInEdge(List<ComponentSpec> components) {
@@ -253,10 +257,7 @@ class ConnectionChecksTest {
     @ParameterizedTest
     @CsvSource({"bank, false, true", "bookinfo, false, true", "bank, true, false", "elsewhere, false, false"})
     void namesALinkBetweenTenantsThatNeedsNoConsent(String tenant, boolean needsConsent, boolean named) {
-        fixture.put(
-                Topics.TENANTS,
-                tenant,
-                new Tenant(tenant, 1, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+        fixture.put(Topics.TENANTS, tenant, Tenant.builder(tenant, 1).build());
         ComponentSpec caller = Bookinfo.unconnected()
                 .get(0)
                 .withForeignServices(List.of(new CrossAppServiceRef(new AppKey("bank", "ledger"), "db")));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.topic.TopicCheck;
 import io.qonnect.kb.topic.TopicFinding;
@@ -304,7 +304,8 @@ class DiagnosisTest {
         fixture.put(
                 Topics.deadLetters(Topics.SPECS),
                 "x",
-                new DeadLetter(Topics.SPECS, 0, 12, "UNKNOWN_FIELD", List.of("no"), "k\u0007", 3, "00", "AAAA"));
+                TestRecords.deadLetter(
+                        Topics.SPECS, 0, 12, "UNKNOWN_FIELD", List.of("no"), "k\u0007", 3, "00", "AAAA"));
         fixture.put(Topics.SCORE_SHEETS, "x", "not a sheet");
         assertThat(fixture.complaints())
                 .containsExactly(

@@ -27,6 +27,7 @@ import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,6 +100,9 @@ final class Fixture {
                         PaperTestbed.profiles(),
                         1,
                         Map.of("details", Set.of("fog-cost")),
+                        Map.of(),
+                        ScoringTimeContext.at(Instant.EPOCH),
+                        Map.of(),
                         Map.of())));
     }
 
@@ -131,8 +135,12 @@ final class Fixture {
     }
 
     void report(Stamp stamp, CopyCondition condition, @Nullable String reason, @Nullable String message) {
-        ComponentReport body = new ComponentReport(
-                Bookinfo.KEY.component("details"), stamp, 3, condition, true, 0, 1, reason, message);
+        ComponentReport body = ComponentReport.builder(Bookinfo.KEY.component("details"), stamp, 3, condition)
+                .podsScheduled(true)
+                .wantedReplicas(1)
+                .reason(reason)
+                .message(message)
+                .build();
         put(Topics.reports("fog-cost"), "component/" + body.component(), Report.of("i", 2, body));
     }
 
@@ -141,7 +149,7 @@ final class Fixture {
         put(
                 Topics.EVENTS,
                 "",
-                new Event(
+                Event.of(
                         AT,
                         Event.Severity.Warning,
                         reason,
@@ -157,7 +165,7 @@ final class Fixture {
     }
 
     void event(Instant at, String reason, @Nullable String cluster, String message) {
-        put(Topics.EVENTS, "", new Event(at, Event.Severity.Warning, reason, "lead-1", null, null, cluster, message));
+        put(Topics.EVENTS, "", Event.of(at, Event.Severity.Warning, reason, "lead-1", null, null, cluster, message));
     }
 
     /** Adds the event that a wish for the application was accepted. */
@@ -165,7 +173,7 @@ final class Fixture {
         put(
                 Topics.EVENTS,
                 "",
-                new Event(
+                Event.of(
                         at,
                         Event.Severity.Normal,
                         "SpecAccepted",
@@ -177,12 +185,12 @@ final class Fixture {
     }
 
     void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
     }
 
     /** Adds a record to the topic of readings. */
     void publish(String reading) {
-        readings.accept(new TopicRecord(
+        readings.accept(TopicRecord.withoutHeaders(
                 Topics.READINGS,
                 0,
                 offset,
@@ -192,7 +200,10 @@ final class Fixture {
     }
 
     private void heartbeat(String cluster) {
-        put(Topics.reports(cluster), Report.HEARTBEAT_KEY, Report.of("i", 1, new Heartbeat(1000, true, false)));
+        put(
+                Topics.reports(cluster),
+                Report.HEARTBEAT_KEY,
+                Report.of("i", 1, Heartbeat.builder(1000).build()));
     }
 
     void topicIs(TopicFinding finding) {

@@ -67,7 +67,9 @@ class HealthChecksTest {
             fixture.put(
                     Topics.APPLICATIONS,
                     key.toString(),
-                    new Wish(key, 3, "hash", false, wish.wanted().orElseThrow()));
+                    Wish.builder(key, 3, "hash")
+                            .spec(wish.wanted().orElseThrow())
+                            .build());
             fixture.put(
                     Topics.DECISIONS,
                     key.toString(),
@@ -125,8 +127,12 @@ class HealthChecksTest {
 
     @Test
     void missingPodsDegradeAComponentUntilTheyAreReady() {
-        ComponentReport report = new ComponentReport(
-                Bookinfo.KEY.component("details"), STAMP, 3, CopyCondition.Progressing, true, 1, 2, null, null);
+        ComponentReport report = ComponentReport.builder(
+                        Bookinfo.KEY.component("details"), STAMP, 3, CopyCondition.Progressing)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(2)
+                .build();
         fixture.put(Topics.reports("fog-cost"), "component/" + report.component(), Report.of("i", 2, report));
         assertThat(first().harm()).isEqualTo(Harm.degraded);
         assertThat(first().found()).startsWith("bookinfo/details is degraded: ");
@@ -154,7 +160,7 @@ class HealthChecksTest {
             })
     void eachHoldHasItsOwnEntryAndKeepsTheLeadsWordsAsADetail(String code) {
         fixture.decide(
-                List.of(SERVING), List.of(new PendingComponent("details", Map.of(code, 1), "The copy is Stranded.")));
+                List.of(SERVING), List.of(PendingComponent.of("details", Map.of(code, 1), "The copy is Stranded.")));
 
         assertThat(first().runbook()).hasToString(code);
         assertThat(first().detail()).isEqualTo("The copy is Stranded.");
@@ -173,7 +179,7 @@ class HealthChecksTest {
     }
 
     private static PendingComponent pending(String component, String code) {
-        return new PendingComponent(component, Map.of(code, 9), "9 of 9 clusters rejected: 9 " + code + ".");
+        return PendingComponent.of(component, Map.of(code, 9), "9 of 9 clusters rejected: 9 " + code + ".");
     }
 
     private void publishSecondVersion(Instant accepted) {
@@ -181,7 +187,7 @@ class HealthChecksTest {
         fixture.accepted(accepted);
         fixture.input()
                 .view()
-                .accept(new TopicRecord(
+                .accept(TopicRecord.withoutHeaders(
                         Topics.APPLICATIONS,
                         0,
                         99,
@@ -197,16 +203,12 @@ class HealthChecksTest {
     @Test
     void aRollOutThatReplacesTheOnlyPodIsNoProblemUntilItHangs() {
         publishSecondVersion(Fixture.AT.minusSeconds(2));
-        ComponentReport report = new ComponentReport(
-                Bookinfo.KEY.component("details"),
-                STAMP,
-                3,
-                CopyCondition.Progressing,
-                true,
-                0,
-                1,
-                ComponentReport.STARTING,
-                null);
+        ComponentReport report = ComponentReport.builder(
+                        Bookinfo.KEY.component("details"), STAMP, 3, CopyCondition.Progressing)
+                .podsScheduled(true)
+                .wantedReplicas(1)
+                .reason(ComponentReport.STARTING)
+                .build();
         fixture.put(Topics.reports("fog-cost"), "component/" + report.component(), Report.of("i", 2, report));
         assertThat(first().harm()).isEqualTo(Harm.down);
         assertThat(first().action()).startsWith("Wait");

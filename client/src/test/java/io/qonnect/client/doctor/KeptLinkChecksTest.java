@@ -26,7 +26,7 @@ class KeptLinkChecksTest {
 
     @Test
     void namesTheNewestKeptVersionThatHasALink() {
-        put(Topics.TENANTS, new Tenant("bank", 1, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+        put(Topics.TENANTS, Tenant.builder("bank", 1).build());
         put(Topics.APPLICATIONS, version(WEB, 5));
         KeptVersions kept = key -> List.of(version(CALLER, 3), version(CALLER, 4), version(WEB, 5));
 
@@ -46,6 +46,6 @@ class KeptLinkChecksTest {
     }
 
     private void put(String topic, Object value) {
-        view.accept(new TopicRecord(topic, 0, 0, 0, "", Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, 0, 0, "", Json.bytes(value)));
     }
 }

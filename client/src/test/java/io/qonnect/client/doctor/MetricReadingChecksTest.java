@@ -41,7 +41,9 @@ class MetricReadingChecksTest {
     @Test
     void namesASilentSourceAndItsCauseAlsoBehindAnotherValue() {
         Fact silent = Fact.unknown("W", "meter", "source meter has no value: HTTP 401");
-        has("power.node", new Fact(90.0, "W", FactState.Fresh, "label", null, null).withOverriddenReading(silent));
+        has(
+                "power.node",
+                Fact.builder(90.0, "W", FactState.Fresh, "label").build().withOverriddenReading(silent));
 
         assertThat(findings())
                 .singleElement()
@@ -52,7 +54,7 @@ class MetricReadingChecksTest {
 
     @Test
     void namesCurrenciesThatLackARate() {
-        has("cost.node", new Fact(1.0, "USD/h", FactState.Fresh, "declared", null, null));
+        has("cost.node", Fact.builder(1.0, "USD/h", FactState.Fresh, "declared").build());
         assertThat(findings())
                 .singleElement()
                 .asString()
@@ -92,14 +94,15 @@ class MetricReadingChecksTest {
     @ParameterizedTest
     @CsvSource({"cost.gpu, GBP/h", "cost.egress.us, GBP/GB", "energy.price, GBP/kWh"})
     void namesTheCurrencyOfAnyPrice(String metric, String unit) {
-        has(metric, new Fact(1.0, unit, FactState.Fresh, "declared", null, null));
+        has(metric, Fact.builder(1.0, unit, FactState.Fresh, "declared").build());
         assertThat(findings()).singleElement().asString().contains(" and GBP (");
     }
 
     @ParameterizedTest
     @CsvSource({"Direct, look cleaner", "Marginal, not compared"})
     void namesUnlikeKindsOfCarbon(CarbonKind kind, String effect) {
-        Fact carbon = new Fact(100.0, "gCO2eq/kWh", FactState.Fresh, "declared", null, null);
+        Fact carbon =
+                Fact.builder(100.0, "gCO2eq/kWh", FactState.Fresh, "declared").build();
         ClusterProfile other = PaperTestbed.profiles().get(1);
         fixture.put(
                 Topics.CLUSTER_PROFILES,

@@ -11,8 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class QuotaEnforcementChecksTest {
-    private static final ComponentReport RUNNING = new ComponentReport(
-            ComponentKey.parse("shop/shop/web"), new Stamp(1, 1), 1, CopyCondition.Available, true, 1, 1, null, null);
+    private static final ComponentReport RUNNING = ComponentReport.builder(
+                    ComponentKey.parse("shop/shop/web"), new Stamp(1, 1), 1, CopyCondition.Available)
+            .podsScheduled(true)
+            .readyReplicas(1)
+            .wantedReplicas(1)
+            .build();
 
     private static String found(boolean wanted, ComponentReport report) {
         return QuotaEnforcementChecks.check("shop", wanted, report)

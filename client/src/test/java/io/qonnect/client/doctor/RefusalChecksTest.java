@@ -9,6 +9,7 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
@@ -62,7 +63,7 @@ class RefusalChecksTest {
     void publishingThePresentVersionAgainEndsARefusal(long secondsAfter, boolean stillRefused) {
         refuse(letter(7, "bookinfo"));
         Instant at = Fixture.AT.plusSeconds(secondsAfter);
-        Event unchanged = new Event(
+        Event unchanged = Event.of(
                 at,
                 Event.Severity.Normal,
                 EventReasons.SPEC_UNCHANGED,
@@ -73,7 +74,7 @@ class RefusalChecksTest {
                 "unchanged");
         fixture.input()
                 .view()
-                .accept(new TopicRecord(
+                .accept(TopicRecord.withoutHeaders(
                         Topics.EVENTS, 0, 99, at.toEpochMilli(), Bookinfo.KEY.toString(), Json.bytes(unchanged)));
 
         assertThat(refused() != null).isEqualTo(stillRefused);
@@ -103,7 +104,7 @@ class RefusalChecksTest {
     }
 
     private static DeadLetter letter(long offset, @Nullable String key) {
-        return new DeadLetter(Topics.SPECS, 0, offset, "UNKNOWN_FIELD", List.of(PROBLEM), key, 3, "00", "");
+        return TestRecords.deadLetter(Topics.SPECS, 0, offset, "UNKNOWN_FIELD", List.of(PROBLEM), key, 3, "00", "");
     }
 
     private void refuse(DeadLetter letter) {

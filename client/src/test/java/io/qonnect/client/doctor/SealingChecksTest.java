@@ -180,7 +180,7 @@ class SealingChecksTest {
         for (String reason : List.of(PendingComponent.KEY_MISSING, PendingComponent.NO_AGENT_KEY)) {
             federation.decide(
                     List.of(Fixture.copy("details", CopyState.Serving)),
-                    List.of(new PendingComponent("details", Map.of(reason, 1), "as the lead says")));
+                    List.of(PendingComponent.of("details", Map.of(reason, 1), "as the lead says")));
 
             assertThat(federation.complaints())
                     .singleElement()

@@ -102,7 +102,7 @@ class SpreadChecksTest {
         LedFleet fleet = new LedFleet(2)
                 .nodesShare("shop-1", amd)
                 .nodesShare("shop-2", amd)
-                .editing(till -> till.withAffinity(new ClusterAffinity(List.of(), amd, List.of())))
+                .editing(till -> till.withAffinity(ClusterAffinity.of(List.of(), amd, List.of())))
                 .publish(ALL, 1, null)
                 .settle()
                 .nodesShare("shop-1", Map.of())

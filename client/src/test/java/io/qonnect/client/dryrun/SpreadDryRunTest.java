@@ -134,7 +134,7 @@ class SpreadDryRunTest {
 
         List<Place> places = dryRun(ALL_SITES, "").places();
 
-        assertThat(places).hasSize(2).first().isEqualTo(new Place("web", "a1", null));
+        assertThat(places).hasSize(2).first().isEqualTo(new Place("web", "a1", null, null, null));
         assertThat(places.get(1).sites()).extracting(SiteChanges::after).isEqualTo(2);
     }
 }

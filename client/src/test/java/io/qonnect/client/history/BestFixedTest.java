@@ -3,6 +3,7 @@ package io.qonnect.client.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
 import io.qonnect.kb.history.HistoryRecord;
@@ -58,7 +59,7 @@ class BestFixedTest {
 
     @Test
     void totalsOfAnEarlierReleaseCountButAreNotCompared() {
-        add(new HistoryRecord.Total(AppKey.parse("shop"), 300, USED, USED.times(3), Map.of()));
+        add(TestRecords.total(AppKey.parse("shop"), 300, USED, USED.times(3), Map.of()));
         period(Map.of("a", 5.0), 9);
         for (Savings savings : List.of(report(START), gateway())) {
             assertThat(savings.total().savedBy(SavingPart.unclassified).grams()).isEqualTo(200);

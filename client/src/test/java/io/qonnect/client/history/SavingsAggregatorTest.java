@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.decision.MoveCause;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
@@ -64,7 +65,8 @@ class SavingsAggregatorTest {
 
     @Test
     void countsAMoveOnceThatWasWrittenTwice() {
-        HistoryRecord.Move move = new HistoryRecord.Move(ComponentKey.parse("shop/web/ui"), "a", "b", 20, "");
+        HistoryRecord.Move move =
+                new HistoryRecord.Move(ComponentKey.parse("shop/web/ui"), "a", "b", 20, "", null, null);
         for (int second : new int[] {-5, 5, 5, 90}) {
             read(Json.bytes(new HistoryRecord(SINCE.plusSeconds(second), move, List.of())));
         }
@@ -127,7 +129,7 @@ class SavingsAggregatorTest {
     }
 
     private void total(String application, int until, int seconds, double used, double baseline) {
-        HistoryRecord.Total total = new HistoryRecord.Total(
+        HistoryRecord.Total total = TestRecords.total(
                 AppKey.parse(application), seconds, grams(used), used == baseline ? null : grams(baseline), Map.of());
         read(Json.bytes(new HistoryRecord(SINCE.plusSeconds(until), null, List.of(total))));
     }
@@ -137,6 +139,6 @@ class SavingsAggregatorTest {
     }
 
     private void read(byte[] value) {
-        fold.accept(new TopicRecord(Topics.HISTORY, 0, 0, 0, null, value));
+        fold.accept(TopicRecord.withoutHeaders(Topics.HISTORY, 0, 0, 0, null, value));
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.client.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
@@ -36,8 +37,7 @@ class UsageHistoryAggregatorTest {
             HistoryRecord record = new HistoryRecord(
                     at,
                     null,
-                    List.of(new HistoryRecord.Total(
-                            SHOP, random.nextInt(20) == 0 ? 450 : 300, used, baseline, Map.of())));
+                    List.of(TestRecords.total(SHOP, random.nextInt(20) == 0 ? 450 : 300, used, baseline, Map.of())));
             boolean onTheHour = at.equals(at.truncatedTo(ChronoUnit.HOURS));
             int copies = random.nextInt(20) == 0 ? 2 : onTheHour || random.nextInt(20) > 0 ? 1 : 0;
             records.addAll(Collections.nCopies(copies, record));

@@ -14,7 +14,7 @@ class CompactingRecordSinkTest {
     private final CompactingRecordSink compaction = new CompactingRecordSink(record -> passed.add(record.offset()));
 
     private void read(String topic, int partition, long offset, @Nullable String key) {
-        compaction.accept(new TopicRecord(topic, partition, offset, 0, key, null, null));
+        compaction.accept(new TopicRecord(topic, partition, offset, 0, key, null, null, false));
     }
 
     @Test

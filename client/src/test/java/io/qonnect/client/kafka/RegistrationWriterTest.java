@@ -44,7 +44,7 @@ class RegistrationWriterTest {
 
         void write(@Nullable ClusterRegistration registration) {
             byte[] value = registration == null ? null : Json.bytes(registration);
-            entries.add(new TopicRecord(Topics.CLUSTERS, 0, entries.size(), 0, OLD.name(), value));
+            entries.add(TopicRecord.withoutHeaders(Topics.CLUSTERS, 0, entries.size(), 0, OLD.name(), value));
         }
 
         @Override
@@ -59,7 +59,7 @@ class RegistrationWriterTest {
             if (!others.isEmpty()) {
                 others.remove().run();
             }
-            entries.add(new TopicRecord(Topics.CLUSTERS, 0, entries.size(), 0, OLD.name(), value));
+            entries.add(TopicRecord.withoutHeaders(Topics.CLUSTERS, 0, entries.size(), 0, OLD.name(), value));
             long own = entries.size() - 1L;
             afterwards.run();
             return new RecordMetadata(new TopicPartition(Topics.CLUSTERS, 0), own, 0, 0, 0, 0);

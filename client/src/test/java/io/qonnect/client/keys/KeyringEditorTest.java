@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.keys.kubernetes.SecretClient;
 import io.qonnect.client.keys.kubernetes.SecretKeyringStore;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
-import io.qonnect.kb.seal.SealingStatus;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -103,11 +103,12 @@ class KeyringEditorTest {
     void makesNoKeyWhileTheFederationSealsForAnother() {
         Keyring lost = Keyring.generate();
 
-        assertThatThrownBy(() ->
-                        editor.create(() -> Optional.of(new SealingStatus(lost.newest(), lost.keyIds(), false, false))))
+        assertThatThrownBy(() -> editor.create(
+                        () -> Optional.of(TestRecords.sealingStatus(lost.newest(), lost.keyIds(), false, false))))
                 .hasMessageContaining(lost.newest().id());
         assertThat(api.stored).isNull();
-        assertThat(editor.create(() -> Optional.of(new SealingStatus(lost.newest(), lost.keyIds(), false, true)))
+        assertThat(editor.create(
+                                () -> Optional.of(TestRecords.sealingStatus(lost.newest(), lost.keyIds(), false, true)))
                         .added())
                 .hasSize(1);
     }

@@ -92,23 +92,21 @@ class ValueCurveTest {
                 null,
                 ValueTrend.Outlook.Calendar,
                 List.of(new ValueTrend.Step(NOW.plusSeconds(3600), -12.3456)));
-        return new Fact(100.0, unit, FactState.Fresh, "grid", NOW, null, trend, null);
+        return Fact.builder(100.0, unit, FactState.Fresh, "grid")
+                .observedAt(NOW)
+                .course(trend)
+                .build();
     }
 
     private static ClusterProfile cluster(Fact carbon) {
-        return new ClusterProfile(
-                "fog-1",
-                true,
-                Tier.fog,
-                null,
-                null,
-                Map.of(),
-                false,
-                true,
-                null,
-                Map.of(CARBON, carbon),
-                Capacity.NONE,
-                "a",
-                0);
+        return ClusterProfile.builder("fog-1")
+                .registered(true)
+                .tier(Tier.fog)
+                .ready(true)
+                .facts(Map.of(CARBON, carbon))
+                .capacity(Capacity.NONE)
+                .incarnation("a")
+                .sequence(0)
+                .build();
     }
 }

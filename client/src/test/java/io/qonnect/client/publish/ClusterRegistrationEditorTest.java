@@ -26,17 +26,12 @@ class ClusterRegistrationEditorTest {
         changes.put("label.zone", "b");
         changes.put("cordoned", "true");
         assertThat(ClusterRegistrationEditor.apply(OLD, changes))
-                .isEqualTo(new ClusterRegistration(
-                        "fog-cost",
-                        Tier.fog,
-                        "Berlin",
-                        null,
-                        Map.of("zone", "b"),
-                        Map.of("cost.node", "0.5 EUR/h", "power.node", "2.4 W"),
-                        true,
-                        false,
-                        false,
-                        Map.of()));
+                .isEqualTo(ClusterRegistration.builder("fog-cost", Tier.fog)
+                        .region("Berlin")
+                        .labels(Map.of("zone", "b"))
+                        .facts(Map.of("cost.node", "0.5 EUR/h", "power.node", "2.4 W"))
+                        .cordoned(true)
+                        .build());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.backup.Backup;
+import io.qonnect.client.backup.TestBackups;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.view.IngressAddressWarnings;
 import io.qonnect.kb.application.Application;
@@ -81,8 +82,9 @@ class EntryDocumentTest {
 
     private static void assertSurvivesBackup(Application application) {
         AppKey key = application.key();
-        String backup =
-                new Backup(List.of(), Map.of(key, ApplicationExporter.document(key, application.spec()))).text();
+        String backup = TestBackups.backup(
+                        List.of(), Map.of(key, ApplicationExporter.document(key, application.spec())))
+                .text();
 
         assertThat(Backup.parse(backup).applications().values())
                 .extracting(

@@ -146,7 +146,8 @@ class ManifestApplicationFactoryTest {
         ManifestBundle bundle = new ManifestBundle();
         byte[] text = String.join("\n---\n", objects).getBytes(StandardCharsets.UTF_8);
         bundle.add(new ByteArrayInputStream(text), "objects.yaml");
-        return new ManifestApplicationFactory(AppKey.parse("shop"), List.of(), Map.of(), List.of(), hooks)
+        return new ManifestApplicationFactory(
+                        AppKey.parse("shop"), List.of(), Map.of(), List.of(), hooks, List.of(), null, Map.of())
                 .build(bundle);
     }
 

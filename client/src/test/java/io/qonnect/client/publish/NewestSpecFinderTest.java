@@ -11,6 +11,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -36,7 +37,7 @@ class NewestSpecFinderTest {
 
     @BeforeEach
     void acceptFirstSpec() {
-        view.accept(new TopicRecord(
+        view.accept(TopicRecord.withoutHeaders(
                 Topics.APPLICATIONS,
                 0,
                 0,
@@ -64,15 +65,16 @@ class NewestSpecFinderTest {
     void ignoresRefusedAndUnreadableRecords() {
         publish("shop", "web:2");
         DeadLetter letter =
-                new DeadLetter(Topics.SPECS, 0, 8, "OBJECT_OWNED", List.of("It is of bank."), null, 1, "0", "");
-        view.accept(new TopicRecord(Topics.deadLetters(Topics.SPECS), 0, 0, 0, "shop", Json.bytes(letter)));
-        inbox.add(new TopicRecord(Topics.SPECS, 0, 9, 0, "shop", "kind: Deployment".getBytes(StandardCharsets.UTF_8)));
+                TestRecords.deadLetter(Topics.SPECS, 0, 8, "OBJECT_OWNED", List.of("It is of bank."), null, 1, "0", "");
+        view.accept(TopicRecord.withoutHeaders(Topics.deadLetters(Topics.SPECS), 0, 0, 0, "shop", Json.bytes(letter)));
+        inbox.add(TopicRecord.withoutHeaders(
+                Topics.SPECS, 0, 9, 0, "shop", "kind: Deployment".getBytes(StandardCharsets.UTF_8)));
         assertThat(newest()).contains("web:1");
     }
 
     @Test
     void returnsNothingAfterDelete() {
-        inbox.add(new TopicRecord(Topics.SPECS, 0, 8, 0, "shop", null));
+        inbox.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 8, 0, "shop", null));
         assertThat(newest()).isEmpty();
     }
 
@@ -94,7 +96,7 @@ class NewestSpecFinderTest {
         publish("shop", "web:2");
         assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
                 .isEqualTo(ExpectedGeneration.of(9));
-        inbox.add(new TopicRecord(Topics.SPECS, 0, 11, 0, "shop", OrphanDeletionFormat.orphan()));
+        inbox.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 11, 0, "shop", OrphanDeletionFormat.orphan()));
         assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
                 .isEqualTo(ExpectedGeneration.of(11));
         assertThat(newest()).isEmpty();
@@ -106,18 +108,20 @@ class NewestSpecFinderTest {
     @Test
     void ignoresRecordThatIntakeHasPassedEvenWithoutItsDeadLetter() {
         publish("shop", "web:2");
-        Wish later = new Wish(AppKey.parse("bank"), 9, ApplicationSpecHasher.DELETED, true, null)
+        Wish later = Wish.builder(AppKey.parse("bank"), 9, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .build()
                 .published(null, Instant.EPOCH);
-        view.accept(new TopicRecord(Topics.APPLICATIONS, 1, 0, 0, "bank/bank", Json.bytes(later)));
+        view.accept(TopicRecord.withoutHeaders(Topics.APPLICATIONS, 1, 0, 0, "bank/bank", Json.bytes(later)));
         assertThat(newest()).contains("web:1");
     }
 
     @Test
     void restrictsWaitingSpecsToTheClustersOfTheTenant() {
-        Tenant tenant = new Tenant("shop", 1, false, List.of("edge"), List.of(), List.of(), Tenant.Quota.NONE);
+        Tenant tenant = Tenant.builder("shop", 1).clusters(List.of("edge")).build();
         Wish stored = tenant.restrictToClusters(shop("web:1")).wish(7);
-        view.accept(new TopicRecord(Topics.TENANTS, 0, 0, 0, "shop", Json.bytes(tenant)));
-        view.accept(new TopicRecord(Topics.APPLICATIONS, 0, 1, 0, "shop/shop", Json.bytes(stored)));
+        view.accept(TopicRecord.withoutHeaders(Topics.TENANTS, 0, 0, 0, "shop", Json.bytes(tenant)));
+        view.accept(TopicRecord.withoutHeaders(Topics.APPLICATIONS, 0, 1, 0, "shop/shop", Json.bytes(stored)));
 
         publish("shop", "web:1");
         assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
@@ -128,7 +132,7 @@ class NewestSpecFinderTest {
     }
 
     private void publish(@Nullable String key, String image) {
-        inbox.add(new TopicRecord(Topics.SPECS, 0, 8 + inbox.size(), 0, key, document(image)));
+        inbox.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 8 + inbox.size(), 0, key, document(image)));
     }
 
     private Optional<String> newest() {
@@ -177,7 +181,7 @@ class NewestSpecFinderTest {
         byte[] document = new String(document("web:1"), StandardCharsets.UTF_8)
                 .replace("{name: shop}", "{name: shop, " + metadata + "}")
                 .getBytes(StandardCharsets.UTF_8);
-        inbox.add(new TopicRecord(Topics.SPECS, 0, 8, 0, "shop", document));
+        inbox.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 8, 0, "shop", document));
         assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
                 .isEqualTo(ExpectedGeneration.of(7));
     }

@@ -102,7 +102,7 @@ class StoredSpecReaderTest {
             stored.put("hash", JsonHash.of(stored.path("spec")));
         }
         String key = topic.equals(Topics.VERSIONS) ? VersionTopicKeys.key(SHOP, generation) : SHOP.toString();
-        TopicRecord record = new TopicRecord(topic, 0, generation, 0, key, Json.bytes(stored), null);
+        TopicRecord record = new TopicRecord(topic, 0, generation, 0, key, Json.bytes(stored), null, false);
         view.accept(record);
         versions.accept(record);
     }

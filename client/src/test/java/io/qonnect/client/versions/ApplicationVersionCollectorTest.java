@@ -29,11 +29,11 @@ class ApplicationVersionCollectorTest {
     }
 
     private void inForce(Wish wish) {
-        fold.accept(new TopicRecord(Topics.APPLICATIONS, 0, 0, 0, "shop/shop", Json.bytes(wish)));
+        fold.accept(TopicRecord.withoutHeaders(Topics.APPLICATIONS, 0, 0, 0, "shop/shop", Json.bytes(wish)));
     }
 
     private void slot(int slot, @Nullable Wish wish) {
-        fold.accept(new TopicRecord(
+        fold.accept(TopicRecord.withoutHeaders(
                 Topics.VERSIONS,
                 0,
                 0,
@@ -90,8 +90,8 @@ class ApplicationVersionCollectorTest {
 
     @Test
     void skipsRecordsThatAreNoWishOfTheirKey() {
-        fold.accept(new TopicRecord(Topics.VERSIONS, 0, 0, 0, "shop/shop/0", "{".getBytes(UTF_8)));
-        fold.accept(new TopicRecord(Topics.VERSIONS, 0, 0, 0, "bank/bank/0", Json.bytes(wish(1, "a"))));
+        fold.accept(TopicRecord.withoutHeaders(Topics.VERSIONS, 0, 0, 0, "shop/shop/0", "{".getBytes(UTF_8)));
+        fold.accept(TopicRecord.withoutHeaders(Topics.VERSIONS, 0, 0, 0, "bank/bank/0", Json.bytes(wish(1, "a"))));
         assertThat(fold.of(Shop.KEY)).isEmpty();
         assertThat(fold.of(AppKey.parse("bank"))).isEmpty();
     }

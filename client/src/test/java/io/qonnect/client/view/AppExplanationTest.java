@@ -8,13 +8,13 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.LastMove;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.BatchJobStatus;
@@ -83,7 +83,7 @@ class AppExplanationTest {
                                 .replicas(1)
                                 .request(Resources.ZERO)
                                 .build()))
-                        .moves(Map.of("details", new LastMove(AT, 777L, false)))
+                        .moves(Map.of("details", new LastMove(AT, 777L, false, null)))
                         .build());
         ScoreSheet sheet = Scorer.score(new ScoreRequest(
                 Bookinfo.KEY,
@@ -93,7 +93,9 @@ class AppExplanationTest {
                 0,
                 Map.of("details", Set.of("fog-energy")),
                 Map.of(),
-                new ScoringTimeContext(AT, Map.of("details", Duration.ofSeconds(777)), Map.of())));
+                new ScoringTimeContext(AT, Map.of("details", Duration.ofSeconds(777)), Map.of(), Map.of()),
+                Map.of(),
+                Map.of()));
 
         assertThat(CurrentScoreCalculator.of(view, sheet, AT))
                 .isNotSameAs(sheet)
@@ -104,7 +106,10 @@ class AppExplanationTest {
         ValueTrend.Range exact = ValueTrend.Range.of(Objects.requireNonNullElse(fact.value(), 0.0));
         Instant until = AT.plusSeconds(3600);
         ValueTrend trend = new ValueTrend(until, exact, exact, null, ValueTrend.Outlook.Calendar, List.of());
-        return new Fact(fact.value(), fact.unit(), fact.state(), "feed", AT, null, trend, null);
+        return Fact.builder(fact.value(), fact.unit(), fact.state(), "feed")
+                .observedAt(AT)
+                .course(trend)
+                .build();
     }
 
     private List<String> now(String cluster, BatchJobStatus.Run run) {
@@ -114,7 +119,16 @@ class AppExplanationTest {
                 Topics.SCORE_SHEETS,
                 Bookinfo.KEY.toString(),
                 Scorer.score(new ScoreRequest(
-                        Bookinfo.KEY, 1, wish.wanted().orElseThrow(), PaperTestbed.profiles(), 0, Map.of(), Map.of())));
+                        Bookinfo.KEY,
+                        1,
+                        wish.wanted().orElseThrow(),
+                        PaperTestbed.profiles(),
+                        0,
+                        Map.of(),
+                        Map.of(),
+                        ScoringTimeContext.at(Instant.EPOCH),
+                        Map.of(),
+                        Map.of())));
         put(Topics.DECISIONS, "", Decision.barrier(new Stamp(5, 0), "t", "s", AT, "lead-1"));
         put(
                 Topics.DECISIONS,
@@ -127,11 +141,15 @@ class AppExplanationTest {
                                 .replicas(1)
                                 .request(Resources.ZERO)
                                 .build()))
-                        .choices(List.of(new ClusterChoice("details", cluster, null, 1, List.of())))
+                        .choices(List.of(TestRecords.choice("details", cluster, null, 1, List.of())))
                         .build());
-        ComponentReport report = new ComponentReport(
-                        Bookinfo.KEY.component("details"), STAMP, 1, CopyCondition.Available, true, 1, 1, null, null)
-                .withWork(new BatchJobStatus(List.of(), List.of(run)));
+        ComponentReport report = ComponentReport.builder(
+                        Bookinfo.KEY.component("details"), STAMP, 1, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .work(new BatchJobStatus(List.of(), List.of(run)))
+                .build();
         put(Topics.reports(cluster), "component/" + report.component(), Report.of("i", 1, report));
         return AppExplanation.of(view, Bookinfo.KEY, Optional.of("details"))
                 .components()
@@ -140,6 +158,6 @@ class AppExplanationTest {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
     }
 }

@@ -58,7 +58,9 @@ class ChangeVerdictTest {
     }
 
     private void store(long generation) {
-        put(Topics.APPLICATIONS, new Wish(SHOP, generation, "any", true, null));
+        put(
+                Topics.APPLICATIONS,
+                Wish.builder(SHOP, generation, "any").deleted(true).build());
     }
 
     private void answer(AppKey application, long offset, long generation) {
@@ -78,6 +80,6 @@ class ChangeVerdictTest {
     }
 
     private void put(String topic, Object value) {
-        view.accept(new TopicRecord(topic, 0, 0, 0, "", Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, 0, 0, "", Json.bytes(value)));
     }
 }

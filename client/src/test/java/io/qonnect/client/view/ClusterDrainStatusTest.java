@@ -12,6 +12,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -38,7 +39,7 @@ class ClusterDrainStatusTest {
     void emptyClusterIsDone() {
         barrier();
         assertThat(leaving())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.Done, List.of("fog-cost is empty: no copy is left there")));
     }
 
@@ -57,7 +58,7 @@ class ClusterDrainStatusTest {
         decide("zoo", List.of(copy("web", "fog-cost", CopyState.Retired)), List.of(), List.of());
 
         assertThat(leaving())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.Waiting,
                         List.of(
                                 "shop api goes to fog-energy (Serving there, Draining here)",
@@ -81,22 +82,16 @@ class ClusterDrainStatusTest {
                         copy("bill", "fog-cost", CopyState.Draining),
                         copy("bill", "fog-energy", CopyState.Serving)),
                 List.of(choice("batch", "fog-cost"), choice("bill", "fog-energy")),
-                List.of(new PendingComponent(
+                List.of(PendingComponent.of(
                         "batch",
                         Map.of(PendingComponent.JOB_RUNS, 1),
                         "batch stays in fog-cost until its Job load has finished")));
-        ComponentReport report = new ComponentReport(
-                        AppKey.parse("shop").component("bill"),
-                        new Stamp(reportedEpoch, 1),
-                        1,
-                        CopyCondition.Available,
-                        true,
-                        0,
-                        0,
-                        null,
-                        null)
-                .withWork(new BatchJobStatus(
-                        List.of(), List.of(new BatchJobStatus.Run("bill-29454360", "bill", null, false))));
+        ComponentReport report = ComponentReport.builder(
+                        AppKey.parse("shop").component("bill"), new Stamp(reportedEpoch, 1), 1, CopyCondition.Available)
+                .podsScheduled(true)
+                .work(new BatchJobStatus(
+                        List.of(), List.of(new BatchJobStatus.Run("bill-29454360", "bill", null, false))))
+                .build();
         put(Topics.reports("fog-cost"), "component/" + report.component(), Report.of("i", 1, report));
 
         assertThat(leaving())
@@ -116,10 +111,10 @@ class ClusterDrainStatusTest {
                 "shop",
                 List.of(copy("web", "fog-cost", CopyState.Serving)),
                 List.of(choice("web", "fog-cost")),
-                List.of(new PendingComponent("web", Map.of(hold, 1), "web stays in fog-cost")));
+                List.of(PendingComponent.of("web", Map.of(hold, 1), "web stays in fog-cost")));
 
         assertThat(leaving())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.Pending, List.of("shop web is held: web stays in fog-cost")));
     }
 
@@ -130,13 +125,13 @@ class ClusterDrainStatusTest {
                 "shop",
                 List.of(copy("web", "fog-cost", CopyState.Serving)),
                 List.of(choice("web", "fog-cost")),
-                List.of(new PendingComponent(
+                List.of(PendingComponent.of(
                         "web",
                         Map.of("TierMismatch", 6, "InsufficientCapacity", 2),
                         "fog-cost is being drained; no other cluster can take it now")));
 
         assertThat(leaving())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.Pending,
                         List.of(
                                 "shop web can go nowhere now: fog-cost is being drained; no other cluster can take it now"
@@ -149,7 +144,7 @@ class ClusterDrainStatusTest {
         decide("shop", List.of(copy("web", "fog-cost", CopyState.Retired)), List.of(), List.of());
 
         assertThat(leaving())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.OpenOnLostCluster,
                         List.of("shop web is still to be removed: the cluster is not ready")));
         assertThat(ClusterDrainStatus.of(view, "fog-cost").canAllBeForgotten()).isTrue();
@@ -167,7 +162,7 @@ class ClusterDrainStatusTest {
 
         String left = "shop store left its data there, in its claims data";
         assertThat(leaving())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.DataLeft,
                         List.of("fog-cost is not empty: nothing runs there any more, but data is there", left)));
         assertThat(ClusterDrainStatus.of(view, "fog-cost").isEmpty()).isFalse();
@@ -183,7 +178,7 @@ class ClusterDrainStatusTest {
         decide("zoo", List.of(copy("web", "fog-cost", CopyState.Retired)), List.of(), List.of());
 
         assertThat(leaving())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.Waiting,
                         List.of("zoo web is being removed", "shop store left its data there, in its claims data")));
     }
@@ -196,7 +191,7 @@ class ClusterDrainStatusTest {
                 "shop",
                 List.of(copy("store", "fog-cost", CopyState.Stranded)),
                 List.of(choice("store", "fog-cost")),
-                List.of(new PendingComponent("store", Map.of("DataKept", 1), "fog-cost is lost")));
+                List.of(PendingComponent.of("store", Map.of("DataKept", 1), "fog-cost is lost")));
 
         assertThat(ClusterDrainStatus.of(view, "fog-cost").canAllBeForgotten()).isTrue();
     }
@@ -215,7 +210,7 @@ class ClusterDrainStatusTest {
     }
 
     private static ClusterChoice choice(String component, String cluster) {
-        return new ClusterChoice(component, cluster, null, 1, List.of());
+        return TestRecords.choice(component, cluster, null, 1, List.of());
     }
 
     private static Copy copy(String component, String cluster, CopyState state) {
@@ -251,6 +246,6 @@ class ClusterDrainStatusTest {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
     }
 }

@@ -12,6 +12,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
@@ -51,7 +52,7 @@ class DoneComponentTest {
         ClusterDrainStatus there = ClusterDrainStatus.of(view, "fog-cost");
         assertThat(there.canAllBeForgotten()).isTrue();
         assertThat(there.drainProgress())
-                .isEqualTo(new OperationProgress(
+                .isEqualTo(OperationProgress.of(
                         OperationProgress.Outcome.OpenOnLostCluster,
                         List.of("bookinfo details has done its work there, and waits for the cluster to return")));
     }
@@ -67,7 +68,7 @@ class DoneComponentTest {
         decide(1, List.of());
 
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 1, wish.hash()))
-                .isEqualTo(new OperationProgress(OperationProgress.Outcome.Done, List.of("details has done its work")));
+                .isEqualTo(OperationProgress.of(OperationProgress.Outcome.Done, List.of("details has done its work")));
         assertThat(AppStatus.of(view, Bookinfo.KEY).serving()).isEqualTo(1);
     }
 
@@ -89,7 +90,8 @@ class DoneComponentTest {
     }
 
     private void decide(long seq, List<Copy> copies) {
-        ClusterChoice done = new ClusterChoice("details", "fog-cost", null, 1, List.of()).withDone("1f.20");
+        ClusterChoice done =
+                TestRecords.choice("details", "fog-cost", null, 1, List.of()).withDone("1f.20");
         Decision decision = Decision.change(new Stamp(5, seq), "t", "s", AT, "lead-1")
                 .application(Bookinfo.KEY)
                 .generation(1)
@@ -100,6 +102,6 @@ class DoneComponentTest {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
     }
 }

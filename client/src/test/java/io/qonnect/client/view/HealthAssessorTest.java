@@ -93,7 +93,7 @@ class HealthAssessorTest {
 
     @Test
     void tellsNeverRanFromHeld() {
-        PendingComponent nowhere = new PendingComponent("web", Map.of("Cordoned", 1), "web fits nowhere");
+        PendingComponent nowhere = PendingComponent.of("web", Map.of("Cordoned", 1), "web fits nowhere");
         decide(with -> with.pending(List.of(nowhere)));
         assertThat(component().health())
                 .isEqualTo(Health.of(HealthCause.NeverRan, START, "no cluster fits: 1 cluster is cordoned"));
@@ -132,7 +132,7 @@ class HealthAssessorTest {
         put(
                 Topics.EVENTS,
                 "fog",
-                new Event(now, Event.Severity.Warning, EventReasons.CLUSTER_LOST, "lead-1", null, null, "fog", ""));
+                Event.of(now, Event.Severity.Warning, EventReasons.CLUSTER_LOST, "lead-1", null, null, "fog", ""));
 
         assertThat(component().health())
                 .isEqualTo(Health.of(
@@ -160,7 +160,14 @@ class HealthAssessorTest {
         put(
                 Topics.reports("fog"),
                 Report.HEARTBEAT_KEY,
-                Report.of("agent", 1, new Heartbeat(1000, false, false, null, null, true, null, START)));
+                Report.of(
+                        "agent",
+                        1,
+                        Heartbeat.builder(1000)
+                                .apiServerReachable(false)
+                                .takesLinks(true)
+                                .unansweredSince(START)
+                                .build()));
 
         assertThat(view().silences().of("fog")).contains(new Silence(START, true));
         assertThat(component().health().reason()).startsWith("fog is lost");
@@ -175,20 +182,15 @@ class HealthAssessorTest {
         put(
                 Topics.CLUSTER_PROFILES,
                 "fog",
-                new ClusterProfile(
-                        "fog",
-                        true,
-                        Tier.fog,
-                        null,
-                        null,
-                        Map.of(),
-                        false,
-                        false,
-                        ClusterProfile.NO_HEARTBEATS,
-                        Map.of(),
-                        Capacity.NONE,
-                        "agent",
-                        1));
+                ClusterProfile.builder("fog")
+                        .registered(true)
+                        .tier(Tier.fog)
+                        .ready(false)
+                        .notReadyReason(ClusterProfile.NO_HEARTBEATS)
+                        .capacity(Capacity.NONE)
+                        .incarnation("agent")
+                        .sequence(1)
+                        .build());
         assertThat(ClusterStatus.all(view()).get(0))
                 .extracting(ClusterStatus::label, ClusterStatus::silentSince)
                 .containsExactly("Lost", START);
@@ -218,11 +220,11 @@ class HealthAssessorTest {
 
         now = now.plusSeconds(60);
         publish(3, "web", "db");
-        decide(with -> with.copies(copies).moves(Map.of("web", new LastMove(START, null, false))));
+        decide(with -> with.copies(copies).moves(Map.of("web", new LastMove(START, null, false, null))));
         assertThat(application().health()).isEqualTo(Health.UP);
 
         decide(with -> with.copies(copies.subList(1, 2))
-                .pending(List.of(new PendingComponent("db", Map.of("TierMismatch", 2), ""))));
+                .pending(List.of(PendingComponent.of("db", Map.of("TierMismatch", 2), ""))));
         assertThat(application().health())
                 .isEqualTo(Health.of(
                         HealthCause.Incomplete, now, "db never ran: no cluster fits: 2 clusters are in another tier"));
@@ -258,7 +260,12 @@ class HealthAssessorTest {
     }
 
     private static ComponentReport report(CopyCondition condition, int ready, int wanted, @Nullable String code) {
-        return new ComponentReport(WEB, STAMP, 1, condition, true, ready, wanted, code, null);
+        return ComponentReport.builder(WEB, STAMP, 1, condition)
+                .podsScheduled(true)
+                .readyReplicas(ready)
+                .wantedReplicas(wanted)
+                .reason(code)
+                .build();
     }
 
     private void report(String cluster, ComponentReport report) {
@@ -269,7 +276,12 @@ class HealthAssessorTest {
         put(
                 Topics.reports("fog"),
                 Report.HEARTBEAT_KEY,
-                Report.of("agent", records.size(), new Heartbeat(1000, apiServerAnswers, false)));
+                Report.of(
+                        "agent",
+                        records.size(),
+                        Heartbeat.builder(1000)
+                                .apiServerReachable(apiServerAnswers)
+                                .build()));
     }
 
     private void decide(UnaryOperator<DecisionBuilder> content) {
@@ -280,6 +292,6 @@ class HealthAssessorTest {
     }
 
     private void put(String topic, String key, Object value) {
-        records.add(new TopicRecord(topic, 0, records.size(), now.toEpochMilli(), key, Json.bytes(value)));
+        records.add(TopicRecord.withoutHeaders(topic, 0, records.size(), now.toEpochMilli(), key, Json.bytes(value)));
     }
 }

@@ -36,8 +36,11 @@ import org.junit.jupiter.api.Test;
 
 class IgnoredInputTest {
     private static final String CARBON = Metric.CARBON.id();
-    private static final Fact READING = new Fact(90.0, "gCO2eq/kWh", FactState.Fresh, "grid", Instant.EPOCH, null);
-    private static final Fact DECLARED = new Fact(380.0, "gCO2eq/kWh", FactState.Fresh, "declared", null, null);
+    private static final Fact READING = Fact.builder(90.0, "gCO2eq/kWh", FactState.Fresh, "grid")
+            .observedAt(Instant.EPOCH)
+            .build();
+    private static final Fact DECLARED =
+            Fact.builder(380.0, "gCO2eq/kWh", FactState.Fresh, "declared").build();
 
     @Test
     void weightWithoutAnyValueHasNoEffect() {
@@ -47,7 +50,7 @@ class IgnoredInputTest {
 
     @Test
     void weightOfAValueThatIsTheSameEverywhereHasNoEffect() {
-        Fact latency = new Fact(5.0, "ms", FactState.Fresh, "declared", null, null);
+        Fact latency = Fact.builder(5.0, "ms", FactState.Fresh, "declared").build();
         FederationView alike = view(facts -> facts.put(Metric.LATENCY.id(), latency));
 
         assertThat(IgnoredInput.ofApplication(weighing(Objective.latency), alike))
@@ -82,7 +85,7 @@ class IgnoredInputTest {
 
     @Test
     void misspeltExclusionExcludesNothing() {
-        ApplicationSpec spec = web(new ClusterAffinity(List.of(), Map.of(), List.of("fog-cots", "edge-cost")))
+        ApplicationSpec spec = web(ClusterAffinity.of(List.of(), Map.of(), List.of("fog-cots", "edge-cost")))
                 .only(Objective.cost)
                 .build();
 
@@ -165,19 +168,21 @@ class IgnoredInputTest {
 
     private static SpecBuilder web(ClusterAffinity affinity) {
         return new SpecBuilder()
-                .component(new ComponentSpec("web", List.of(), 1, Bookinfo.REQUEST, affinity, List.of(), List.of()));
+                .component(ComponentSpec.builder("web", 1, Bookinfo.REQUEST)
+                        .affinity(affinity)
+                        .build());
     }
 
     /** Returns the paper's nine clusters, with the same change to the values of each. */
     private static FederationView view(Consumer<Map<String, Fact>> change) {
         FederationView view = new FederationView();
         PaperTestbed.registrations()
-                .forEach(cluster ->
-                        view.accept(new TopicRecord(Topics.CLUSTERS, 0, 0, 0, cluster.name(), Json.bytes(cluster))));
+                .forEach(cluster -> view.accept(
+                        TopicRecord.withoutHeaders(Topics.CLUSTERS, 0, 0, 0, cluster.name(), Json.bytes(cluster))));
         for (ClusterProfile profile : PaperTestbed.profiles()) {
             Map<String, Fact> facts = new TreeMap<>(profile.facts());
             change.accept(facts);
-            view.accept(new TopicRecord(
+            view.accept(TopicRecord.withoutHeaders(
                     Topics.CLUSTER_PROFILES, 0, 0, 0, profile.cluster(), Json.bytes(profile.withFacts(facts))));
         }
         return view;

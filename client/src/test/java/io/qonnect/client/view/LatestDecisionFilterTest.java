@@ -73,7 +73,7 @@ class LatestDecisionFilterTest {
     }
 
     private void append(byte[] value) {
-        TopicRecord record = new TopicRecord(Topics.DECISIONS, 0, offset++, 0, null, value);
+        TopicRecord record = TopicRecord.withoutHeaders(Topics.DECISIONS, 0, offset++, 0, null, value);
         whole.accept(record);
         skimmer.accept(record);
     }

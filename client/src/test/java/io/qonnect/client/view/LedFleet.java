@@ -81,7 +81,9 @@ public final class LedFleet {
                         .withReplicas(replicas))
                 .build()
                 .withRollout(rollout);
-        Wish wish = new Wish(APP, ++generation, ApplicationSpecHasher.of(spec), false, spec);
+        Wish wish = Wish.builder(APP, ++generation, ApplicationSpecHasher.of(spec))
+                .spec(spec)
+                .build();
         put(Topics.APPLICATIONS, APP.toString(), wish);
         lead.wish(wish);
         lead.sheet("till"
@@ -105,8 +107,15 @@ public final class LedFleet {
 
     /** Gives the lead the labels that all nodes of a cluster have. */
     public LedFleet nodesShare(String cluster, Map<String, String> labels) {
-        lead.give(new LeadInput.ProfileRead(new ClusterProfile(
-                cluster, true, Tier.edge, null, null, labels, false, true, null, Map.of(), Capacity.NONE, "", 0)));
+        lead.give(new LeadInput.ProfileRead(ClusterProfile.builder(cluster)
+                .registered(true)
+                .tier(Tier.edge)
+                .labels(labels)
+                .ready(true)
+                .capacity(Capacity.NONE)
+                .incarnation("")
+                .sequence(0)
+                .build()));
         return this;
     }
 
@@ -129,7 +138,7 @@ public final class LedFleet {
             online.forEach(cluster -> put(
                     Topics.reports(cluster),
                     Report.HEARTBEAT_KEY,
-                    Report.of("agent", offset, new Heartbeat(1000, true, false))));
+                    Report.of("agent", offset, Heartbeat.builder(1000).build())));
             view().decisionState().decision(APP).stream()
                     .flatMap(decision -> decision.copies().stream())
                     .filter(copy -> online.contains(copy.cluster()))
@@ -147,30 +156,22 @@ public final class LedFleet {
         ComponentKey key = APP.component(copy.component());
         ComponentReport report;
         if (copy.state() == CopyState.Retired) {
-            report = new ComponentReport(
-                    key, copy.stamp(), copy.generation(), CopyCondition.Gone, true, 0, 0, null, null);
+            report = ComponentReport.builder(key, copy.stamp(), copy.generation(), CopyCondition.Gone)
+                    .podsScheduled(true)
+                    .build();
         } else if (crashing.contains(copy.cluster()) || copy.generation() == badGeneration) {
-            report = new ComponentReport(
-                    key,
-                    copy.stamp(),
-                    copy.generation(),
-                    CopyCondition.Failed,
-                    true,
-                    0,
-                    copy.replicas(),
-                    "CrashLoopBackOff",
-                    "till ended with exit code 1");
+            report = ComponentReport.builder(key, copy.stamp(), copy.generation(), CopyCondition.Failed)
+                    .podsScheduled(true)
+                    .wantedReplicas(copy.replicas())
+                    .reason("CrashLoopBackOff")
+                    .message("till ended with exit code 1")
+                    .build();
         } else {
-            report = new ComponentReport(
-                    key,
-                    copy.stamp(),
-                    copy.generation(),
-                    CopyCondition.Available,
-                    true,
-                    copy.replicas(),
-                    copy.replicas(),
-                    null,
-                    null);
+            report = ComponentReport.builder(key, copy.stamp(), copy.generation(), CopyCondition.Available)
+                    .podsScheduled(true)
+                    .readyReplicas(copy.replicas())
+                    .wantedReplicas(copy.replicas())
+                    .build();
         }
         if (!view.report(copy.cluster(), key).equals(Optional.of(report))) {
             lead.report(copy.cluster(), report);
@@ -181,7 +182,7 @@ public final class LedFleet {
     /** Returns the view, with all that the lead has written so far. */
     public FederationView view() {
         for (; decisionsRead < lead.log.size(); decisionsRead++) {
-            view.accept(new TopicRecord(
+            view.accept(TopicRecord.withoutHeaders(
                     Topics.DECISIONS, 0, decisionsRead, now, "", Json.bytes(lead.log.get(decisionsRead))));
         }
         for (; eventsRead < lead.events.size(); eventsRead++) {
@@ -219,7 +220,7 @@ public final class LedFleet {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, now, key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, now, key, Json.bytes(value)));
     }
 
     /** Changes a registration, for the lead and in the view. */

@@ -16,7 +16,7 @@ class PlacementBlockersTest {
     @Test
     void includesFailuresInSingleClusters() {
         PendingComponent front =
-                new PendingComponent("front", Map.of("RepeatedlyFailed", 3), "front failed 3 times and is left alone");
+                PendingComponent.of("front", Map.of("RepeatedlyFailed", 3), "front failed 3 times and is left alone");
         Map<String, Map<String, String>> failures = Map.of(
                 "front", Map.of("a", "no image", "b", "no image", "c", "no image"), "back", Map.of("a", "no image"));
 

@@ -166,8 +166,9 @@ class PublishWarningsTest {
     }
 
     private void keep(ExpiringClaim... claims) {
-        Report report = Report.of("i", 1, new Heartbeat(1000, true, false), List.of(claims));
-        view.accept(new TopicRecord(Topics.reports("edge-1"), 0, 0, 0, Report.EXPIRING_KEY, Json.bytes(report)));
+        Report report = Report.of("i", 1, Heartbeat.builder(1000).build(), List.of(claims));
+        view.accept(
+                TopicRecord.withoutHeaders(Topics.reports("edge-1"), 0, 0, 0, Report.EXPIRING_KEY, Json.bytes(report)));
     }
 
     /** Returns the Deployment {@code app} with one volume, whose fields are {@code source}. */

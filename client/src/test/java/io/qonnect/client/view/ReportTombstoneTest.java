@@ -52,7 +52,7 @@ class ReportTombstoneTest {
             FederationView empty = new FederationView();
             long offset = 0;
             for (String key : Arrays.asList(null, "", "shop", "team/NO NAME/web", "a/b/c/d")) {
-                TopicRecord tombstone = new TopicRecord(topic, 0, offset++, 0, key, null);
+                TopicRecord tombstone = TopicRecord.withoutHeaders(topic, 0, offset++, 0, key, null);
                 assertThatCode(() -> empty.accept(tombstone)).as(topic).doesNotThrowAnyException();
             }
         }
@@ -67,6 +67,7 @@ class ReportTombstoneTest {
                 0,
                 key,
                 body == null ? null : json.getBytes(StandardCharsets.UTF_8),
-                null));
+                null,
+                false));
     }
 }

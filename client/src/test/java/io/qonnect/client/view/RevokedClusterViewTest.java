@@ -56,8 +56,8 @@ class RevokedClusterViewTest {
                 new SentSecret("shop-1", AppKey.parse("gone"), "Secret/a"),
                 new SentSecret("shop-1", AppKey.parse("other"), "Secret/b"),
                 new SentSecret("shop-2", AppKey.parse("gone"), "Secret/c"));
-        sent.forEach(secret -> view.accept(
-                new TopicRecord(Topics.SENT_SECRETS, 0, sent.indexOf(secret), 0, secret.key(), Json.bytes(secret))));
+        sent.forEach(secret -> view.accept(TopicRecord.withoutHeaders(
+                Topics.SENT_SECRETS, 0, sent.indexOf(secret), 0, secret.key(), Json.bytes(secret))));
 
         SentSecretList list = SentSecretList.of(view, "shop-1", AppKey.parse("gone")::equals);
 

@@ -122,7 +122,7 @@ class SpreadStatusTest {
             fleet.run(1);
         }
         assertThat(fleet.progress())
-                .isEqualTo(new OperationProgress(Outcome.Done, List.of("till serves on shop-1, shop-2")));
+                .isEqualTo(OperationProgress.of(Outcome.Done, List.of("till serves on shop-1, shop-2")));
     }
 
     @Test
@@ -139,7 +139,7 @@ class SpreadStatusTest {
                 .extracting(AppStatus::state, one -> one.health().status(), AppStatus::troubles)
                 .containsExactly(AppState.Serving, HealthStatus.Up, List.of());
         assertThat(fleet.progress())
-                .isEqualTo(new OperationProgress(Outcome.Done, List.of("till serves in 10 of 12 sites, 2 offline")));
+                .isEqualTo(OperationProgress.of(Outcome.Done, List.of("till serves in 10 of 12 sites, 2 offline")));
         assertThat(fleet.till().slots().subList(0, 3))
                 .extracting(SlotStatus::state)
                 .containsExactly(SlotState.Offline, SlotState.Offline, SlotState.Serving);
@@ -287,7 +287,7 @@ class SpreadStatusTest {
                 .labels(Map.of("zone", "north"))
                 .build();
         fleet.view()
-                .accept(new TopicRecord(
+                .accept(TopicRecord.withoutHeaders(
                         Topics.CLUSTER_PROFILES, 0, 0, fleet.now().toEpochMilli(), "shop-1", Json.bytes(profile)));
 
         assertThat(fleet.till().slots()).extracting(SlotStatus::labelValue).containsExactly("north");
@@ -333,8 +333,8 @@ class SpreadStatusTest {
         LedFleet fleet = new LedFleet(3)
                 .publish(ALL, 1, waves)
                 .settle()
-                .editing(till ->
-                        till.withAffinity(new ClusterAffinity(List.of(), Map.of(), List.of("shop-2", "shop-3"))))
+                .editing(
+                        till -> till.withAffinity(ClusterAffinity.of(List.of(), Map.of(), List.of("shop-2", "shop-3"))))
                 .publish(ALL, 1, waves)
                 .run(8);
 
@@ -353,7 +353,7 @@ class SpreadStatusTest {
         LedFleet fleet = new LedFleet(2)
                 .publish(ALL, 1, waves)
                 .settle()
-                .editing(till -> till.withAffinity(new ClusterAffinity(List.of(), Map.of("kind", "shpo"), List.of())))
+                .editing(till -> till.withAffinity(ClusterAffinity.of(List.of(), Map.of("kind", "shpo"), List.of())))
                 .publish(ALL, 1, waves)
                 .settle();
 

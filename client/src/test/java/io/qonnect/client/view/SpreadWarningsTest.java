@@ -15,6 +15,7 @@ import io.qonnect.qos.filter.ClusterAttributes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks what {@code publish} says about spread components. */
@@ -58,11 +59,21 @@ class SpreadWarningsTest {
         return SpreadFitWarnings.of(
                 spec("", components),
                 List.of(
-                        new ClusterAttributes("cloud-1", Tier.cloud, Map.of(), List.of()),
+                        new ClusterAttributes("cloud-1", Tier.cloud, Map.of(), List.of(), false, Set.of()),
                         new ClusterAttributes(
-                                "shop-1", Tier.edge, Map.of("example.org/zone", "a", "town", "Ulm"), List.of()),
+                                "shop-1",
+                                Tier.edge,
+                                Map.of("example.org/zone", "a", "town", "Ulm"),
+                                List.of(),
+                                false,
+                                Set.of()),
                         new ClusterAttributes(
-                                "shop-2", Tier.edge, Map.of("example.org/zone", "a", "town", "New York"), List.of())));
+                                "shop-2",
+                                Tier.edge,
+                                Map.of("example.org/zone", "a", "town", "New York"),
+                                List.of(),
+                                false,
+                                Set.of())));
     }
 
     @Test
@@ -229,9 +240,9 @@ class SpreadWarningsTest {
                 spec("", component("web", ALL)),
                 spec(top, component(name, fields)),
                 List.of(
-                        new ClusterAttributes("a", Tier.edge, Map.of("ring", "pilot"), List.of()),
-                        new ClusterAttributes("b", Tier.edge, Map.of(), List.of()),
-                        new ClusterAttributes("c", Tier.fog, Map.of(), List.of())),
+                        new ClusterAttributes("a", Tier.edge, Map.of("ring", "pilot"), List.of(), false, Set.of()),
+                        new ClusterAttributes("b", Tier.edge, Map.of(), List.of(), false, Set.of()),
+                        new ClusterAttributes("c", Tier.fog, Map.of(), List.of(), false, Set.of())),
                 null);
     }
 }

@@ -12,10 +12,10 @@ import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import java.util.List;
@@ -29,8 +29,8 @@ class UnroutedCallDetectorTest {
     private static final ComponentSpec FRONT = component("front", caller("http://api/items"));
     private static final ComponentSpec API = component("api", service("api"), pods("api", "api"));
     private static final ComponentSpec STORE = component("store", service("store"), pods("store", "store"));
-    private static final ComponentSpec CONNECTED_API =
-            component("api", List.of(new Dependency("store", "store", 9080)), service("api"), pods("api", "api"));
+    private static final ComponentSpec CONNECTED_API = component(
+            "api", List.of(TestRecords.dependency("store", "store", 9080)), service("api"), pods("api", "api"));
 
     private static List<Warning> unlinked(ComponentSpec... components) {
         return UnroutedCallDetector.unlinked(Bookinfo.KEY, spec(components), Map.of());

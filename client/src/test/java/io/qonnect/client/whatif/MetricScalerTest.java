@@ -21,13 +21,9 @@ class MetricScalerTest {
                         "qos: {algorithm: Proportional, weights: {" + objective + ": 1}}",
                         List.of(SettledFederation.component("shop", "web", 1000, "")))
                 .settle();
-        WhatIfQuestion question = new WhatIfQuestion(
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(new WhatIfQuestion.Value("a", metric, 2.0, null)),
-                List.of(),
-                List.of());
+        WhatIfQuestion question = WhatIfQuestion.builder()
+                .values(List.of(new WhatIfQuestion.Value("a", metric, 2.0, null)))
+                .build();
 
         WhatIfAnswer answer = WhatIfEvaluator.answer(federation.state(), question, SettledFederation.NOW);
 

@@ -18,6 +18,7 @@ import io.qonnect.qos.reading.ReadingSeries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ class MoveForecastTest {
         ClusterRecords south = Objects.requireNonNull(open.clusters().get("south"));
         DryRunInput cordoned = open.with(
                 south.with(Objects.requireNonNull(south.registration()).asCordoned(), south.facts()));
-        assertThat(MoveForecast.of(new DryRunSnapshot(cordoned, true), SHOP, NOW)
+        assertThat(MoveForecast.of(new DryRunSnapshot(cordoned, Map.of(), true), SHOP, NOW)
                         .moves())
                 .isEmpty();
     }
@@ -133,13 +134,13 @@ class MoveForecastTest {
         DryRunInput input =
                 federation.application("shop", 1, "").settle().state().situation();
 
-        assertThatThrownBy(() -> MoveForecast.of(new DryRunSnapshot(input, false), SHOP, NOW))
+        assertThatThrownBy(() -> MoveForecast.of(new DryRunSnapshot(input, Map.of(), false), SHOP, NOW))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining("newer version");
     }
 
     private MoveForecast forecast(ValueTrend.Outlook outlook, double... prices) {
-        return MoveForecast.of(new DryRunSnapshot(priced(outlook, prices), true), SHOP, NOW);
+        return MoveForecast.of(new DryRunSnapshot(priced(outlook, prices), Map.of(), true), SHOP, NOW);
     }
 
     /** Returns the federation in which south costs 2 EUR/h now, and the given prices in the coming hours. */
@@ -151,7 +152,10 @@ class MoveForecastTest {
                 .toList();
         ValueTrend trend = new ValueTrend(
                 NOW.plus(Duration.ofDays(1)), ValueTrend.Range.of(2), ValueTrend.Range.of(2), null, outlook, steps);
-        Fact price = new Fact(2.0, "EUR/h", FactState.Fresh, "market", NOW, null, trend, null);
+        Fact price = Fact.builder(2.0, "EUR/h", FactState.Fresh, "market")
+                .observedAt(NOW)
+                .course(trend)
+                .build();
         return input.with(south.withValues(
                 Objects.requireNonNull(south.profile()).withEachFacts(facts -> facts.put(Metric.COST.id(), price))));
     }

@@ -63,7 +63,7 @@ class PlacementChangeTest {
         ConsumptionEstimator.Comparison perHour = ConsumptionEstimator.compare(
                 state,
                 Objects.requireNonNull(state.situation().wishes().get(SHOP)),
-                List.of(new DryRunResult.Place("web", "fog-1", "edge-1")),
+                List.of(new DryRunResult.Place("web", "fog-1", "edge-1", null, null)),
                 NOW);
 
         assertThat(perHour.after().money().get("EUR"))

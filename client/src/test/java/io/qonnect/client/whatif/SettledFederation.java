@@ -21,6 +21,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.reading.FactConverter;
@@ -117,14 +118,19 @@ public final class SettledFederation {
                 .applyTo(written);
         long generation =
                 Optional.ofNullable(wishes.get(key)).map(Wish::generation).orElse(0L) + 1;
-        wishes.put(key, new Wish(key, generation, ApplicationSpecHasher.of(spec), false, spec));
+        wishes.put(
+                key,
+                Wish.builder(key, generation, ApplicationSpecHasher.of(spec))
+                        .spec(spec)
+                        .build());
         return this;
     }
 
     /** Confines what a namespace publishes from now on to some clusters. */
     public SettledFederation tenant(String namespace, String... clusters) {
         tenants.put(
-                namespace, new Tenant(namespace, 1, false, List.of(clusters), List.of(), List.of(), Tenant.Quota.NONE));
+                namespace,
+                Tenant.builder(namespace, 1).clusters(List.of(clusters)).build());
         return this;
     }
 
@@ -174,7 +180,7 @@ public final class SettledFederation {
     /** Lets the agent of a component report its active CronJob. */
     public SettledFederation scheduled(String application, String component, String cronJob) {
         BatchJobStatus.Schedule schedule =
-                new BatchJobStatus.Schedule(cronJob, false, NOW.minusSeconds(60), NOW.minusSeconds(3600));
+                TestRecords.schedule(cronJob, false, NOW.minusSeconds(60), NOW.minusSeconds(3600));
         work.put(AppKey.parse(application).component(component), new BatchJobStatus(List.of(schedule), List.of()));
         return this;
     }
@@ -205,8 +211,12 @@ public final class SettledFederation {
             for (Copy copy : decision.getValue().copies()) {
                 if (copy.cluster().equals(name)) {
                     ComponentKey key = decision.getKey().component(copy.component());
-                    ComponentReport report = new ComponentReport(
-                            key, copy.stamp(), copy.generation(), CopyCondition.Available, true, 1, 1, null, null);
+                    ComponentReport report = ComponentReport.builder(
+                                    key, copy.stamp(), copy.generation(), CopyCondition.Available)
+                            .podsScheduled(true)
+                            .readyReplicas(1)
+                            .wantedReplicas(1)
+                            .build();
                     reports.add(Report.of(
                             "a", reports.size(), report.withWork(work.getOrDefault(key, BatchJobStatus.NONE))));
                     requested = requested.plus(copy.request());
@@ -214,7 +224,8 @@ public final class SettledFederation {
             }
         }
         Resources size = Objects.requireNonNull(sizes.get(name));
-        NodeReport node = new NodeReport("n", true, true, true, size, requested, Map.of(), Map.of());
+        NodeReport node =
+                NodeReport.builder("n").allocatable(size).requested(requested).build();
         reports.add(Report.of("a", reports.size(), node));
         reports.add(Report.of("a", reports.size(), heartbeat(name)));
         Map<String, Fact> facts = new TreeMap<>();
@@ -229,21 +240,18 @@ public final class SettledFederation {
         return new ClusterRecords(
                 name,
                 registration,
-                new ClusterProfile(
-                                name,
-                                true,
-                                registration.tier(),
-                                null,
-                                null,
-                                labels,
-                                registration.closed(),
-                                true,
-                                null,
-                                facts,
-                                capacity,
-                                "a",
-                                0)
-                        .withUntrustedLabels(List.copyOf(reported.keySet())),
+                ClusterProfile.builder(name)
+                        .registered(true)
+                        .tier(registration.tier())
+                        .labels(labels)
+                        .cordoned(registration.closed())
+                        .ready(true)
+                        .facts(facts)
+                        .capacity(capacity)
+                        .incarnation("a")
+                        .sequence(0)
+                        .untrustedLabels(List.copyOf(reported.keySet()))
+                        .build(),
                 reports.stream()
                         .map(report -> new ClusterRecords.TimestampedReport(report, NOW))
                         .toList(),
@@ -270,7 +278,7 @@ public final class SettledFederation {
     private Heartbeat heartbeat(String cluster) {
         PublicSealingKey key = agentKeys.get(cluster);
         return key == null
-                ? new Heartbeat(1000, true, false, 60_000L)
+                ? Heartbeat.builder(1000).fenceMillis(60_000L).build()
                 : new Heartbeat(1000, true, false, 60_000L, null, true, null, null, key);
     }
 }

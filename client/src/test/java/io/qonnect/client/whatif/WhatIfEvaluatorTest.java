@@ -175,13 +175,10 @@ class WhatIfEvaluatorTest {
                 .extracting(WhatIfAnswer.Blocked::component)
                 .containsExactly("web");
 
-        WhatIfAnswer replaced = ask(new WhatIfQuestion(
-                List.of(),
-                List.of("cheap"),
-                List.of(),
-                List.of(),
-                List.of(new WhatIfQuestion.AddedCluster("next", "cheap")),
-                List.of()));
+        WhatIfAnswer replaced = ask(WhatIfQuestion.builder()
+                .drained(List.of("cheap"))
+                .added(List.of(new WhatIfQuestion.AddedCluster("next", "cheap")))
+                .build());
         assertThat(moves(replaced)).containsExactly("shop cheap>next");
         assertThat(replaced.blocked()).isEmpty();
     }
@@ -202,9 +199,12 @@ class WhatIfEvaluatorTest {
         Map<String, Fact> facts = new TreeMap<>(cheap.facts());
         facts.put(
                 Metric.COST.id(),
-                new Fact(1.0, "EUR/h", FactState.Fresh, "market", SettledFederation.NOW, null, trend, null));
+                Fact.builder(1.0, "EUR/h", FactState.Fresh, "market")
+                        .observedAt(SettledFederation.NOW)
+                        .course(trend)
+                        .build());
         DryRunSnapshot state = new DryRunSnapshot(
-                declared.with(cheap.with(Objects.requireNonNull(cheap.registration()), facts)), true);
+                declared.with(cheap.with(Objects.requireNonNull(cheap.registration()), facts)), Map.of(), true);
 
         WhatIfAnswer answer =
                 WhatIfEvaluator.answer(state, WhatIfQuestion.of(factor("cheap", "price", 2)), SettledFederation.NOW);
@@ -256,13 +256,10 @@ class WhatIfEvaluatorTest {
         WhatIfQuestion.AddedCluster twin = new WhatIfQuestion.AddedCluster("cheap-2", "cheap");
 
         assertThat(moves(ask(WhatIfQuestion.of(twin)))).containsExactly("next middle>cheap-2");
-        assertThat(ask(new WhatIfQuestion(
-                                List.of(),
-                                List.of(),
-                                List.of(),
-                                List.of(factor("cheap-2", "price", 9)),
-                                List.of(twin),
-                                List.of()))
+        assertThat(ask(WhatIfQuestion.builder()
+                                .values(List.of(factor("cheap-2", "price", 9)))
+                                .added(List.of(twin))
+                                .build())
                         .moves())
                 .isEmpty();
     }

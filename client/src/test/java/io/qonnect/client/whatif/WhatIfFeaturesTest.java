@@ -126,7 +126,7 @@ class WhatIfFeaturesTest {
                 before.systemId(), before.epoch(), before.clusters(), before.wishes(), Map.of(), Set.of());
 
         WhatIfAnswer answer = WhatIfEvaluator.answer(
-                new DryRunSnapshot(restored, true), WhatIfQuestion.draining("cheap"), SettledFederation.NOW);
+                new DryRunSnapshot(restored, Map.of(), true), WhatIfQuestion.draining("cheap"), SettledFederation.NOW);
 
         assertThat(answer.moves())
                 .extracting(WhatIfAnswer.Move::from, WhatIfAnswer.Move::to)
@@ -156,6 +156,6 @@ class WhatIfFeaturesTest {
                 .run(new Application(SHOP, Objects.requireNonNull(again)).wish(3), List.of())
                 .outlook();
 
-        assertThat(result.places()).containsExactly(new DryRunResult.Place("web", "dear", "middle"));
+        assertThat(result.places()).containsExactly(new DryRunResult.Place("web", "dear", "middle", null, null));
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.Resources;
@@ -56,8 +55,9 @@ class NodeNeedsReaderTest {
                 .map(json -> Json.tryRead(json.replace('\'', '"').getBytes(UTF_8), JsonNode.class)
                         .orElseThrow())
                 .toList();
-        return new NodeNeedsReader(new ComponentSpec(
-                "web", List.of(), 1, new Resources(millicores, 0, 0, 1), ClusterAffinity.ANY, List.of(), objects));
+        return new NodeNeedsReader(ComponentSpec.builder("web", 1, new Resources(millicores, 0, 0, 1))
+                .manifests(objects)
+                .build());
     }
 
     private static List<String> pools(long millicores, String... manifests) {

@@ -14,8 +14,4 @@ public record User(
         String name,
         Rights rights,
         @Nullable Instant expires,
-        @Nullable String whyNoRights) {
-    public User(String name, Rights rights, @Nullable Instant expires) {
-        this(name, rights, expires, null);
-    }
-}
+        @Nullable String whyNoRights) {}

@@ -138,8 +138,8 @@ final class ApplicationChangeHandlers {
     ApiReply sealing() {
         return ApiReply.json(model.read(state -> state.view().sealing())
                 // a problem of Streams is for operators, who get it as a finding
-                .map(status ->
-                        new SealingStatus(status.publicKey(), status.keyIds(), status.refusesClear(), status.undone()))
+                .map(status -> new SealingStatus(
+                        status.publicKey(), status.keyIds(), status.refusesClear(), status.undone(), null))
                 .orElseThrow(() -> new ApiError(
                         404,
                         "This federation does not seal Secrets. An operator can turn sealing on: docs/sealing.md.")));

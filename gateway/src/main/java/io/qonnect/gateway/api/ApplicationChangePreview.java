@@ -137,7 +137,7 @@ record ApplicationChangePreview(
             return Stream.of(new DryRunResult.Place(name, null, null, null, SiteChanges.ending(sites)));
         }
         return component.slots().size() < 2
-                ? Stream.of(new DryRunResult.Place(name, component.cluster(), null))
+                ? Stream.of(new DryRunResult.Place(name, component.cluster(), null, null, null))
                 : component.slots().stream()
                         .sorted(Comparator.comparing(SlotStatus::slot))
                         .map(slot -> new DryRunResult.Place(name, slot.cluster(), null, slot.slot(), null));

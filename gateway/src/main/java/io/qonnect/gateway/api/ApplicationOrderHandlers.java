@@ -49,7 +49,7 @@ final class ApplicationOrderHandlers {
 
     private ApiReply order(ApiRequest request, OperatorOrder.Kind kind, Decision decision) {
         AppKey key = request.application();
-        OperatorOrder order = new OperatorOrder(kind, key, decision.stamp(), request.now());
+        OperatorOrder order = new OperatorOrder(kind, key, decision.stamp(), request.now(), null);
         return ApiReply.accepted(new ChangeReceipt(
                 Topics.ORDERS, writer.order(order, request.user().name()), key, null));
     }

@@ -80,7 +80,7 @@ final class ClusterChangeHandlers {
         if (model.read(state -> PlacementBlockers.massFailure(state.view())).isEmpty()) {
             throw new ApiError(409, "No mass-failure stop holds: there is nothing to resume.");
         }
-        OperatorOrder order = new OperatorOrder(OperatorOrder.Kind.Resume, null, null, request.now());
+        OperatorOrder order = new OperatorOrder(OperatorOrder.Kind.Resume, null, null, request.now(), null);
         return ApiReply.accepted(new ChangeReceipt(
                 Topics.ORDERS, writer.order(order, request.user().name()), null, null));
     }

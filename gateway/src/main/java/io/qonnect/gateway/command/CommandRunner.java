@@ -32,7 +32,7 @@ public final class CommandRunner {
     private static final int MAX_LOOKUPS = 8;
 
     private final Backend backend;
-    private final WorkTurn.Lanes lanes = new WorkTurn.Lanes();
+    private final WorkTurn.Lanes lanes = WorkTurn.Lanes.create();
 
     /** The models and connections that the commands of all users share. */
     record Backend(

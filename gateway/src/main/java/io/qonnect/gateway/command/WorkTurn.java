@@ -25,8 +25,8 @@ final class WorkTurn {
 
     /** The turns that all commands share. Dry runs plan whole federations, so they have their own, and hold up no listing. */
     record Lanes(Semaphore reads, Semaphore dryRuns, Semaphore memory) {
-        Lanes() {
-            this(new Semaphore(2, true), new Semaphore(1, true), new Semaphore(MEMORY));
+        static Lanes create() {
+            return new Lanes(new Semaphore(2, true), new Semaphore(1, true), new Semaphore(MEMORY));
         }
     }
 

@@ -41,11 +41,9 @@ public final class AdmissionReviewHandler {
     private static final String CLEAR_WARNING =
             "A Secret has clear values, which every reader of this resource sees. Seal them with `qonnect seal`.";
 
-    private static final Problem CLEAR_VALUES = new Problem(
+    private static final Problem CLEAR_VALUES = Problem.atPath(
             ErrorCodes.CLEAR_SECRET,
             "spec",
-            0,
-            0,
             "has a Secret with clear values",
             "this federation accepts only sealed ones",
             "Seal the file with `qonnect seal`, and change the values if Git has them in clear");

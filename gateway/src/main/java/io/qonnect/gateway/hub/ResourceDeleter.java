@@ -182,7 +182,7 @@ final class ResourceDeleter {
                 || last.generation() != owned.generation()
                 || now.isAfter(last.at().plus(REPORT_INTERVAL))) {
             context.writer()
-                    .event(new Event(
+                    .event(Event.of(
                             now,
                             Event.Severity.Warning,
                             EventReasons.DELETION_HELD,

@@ -223,7 +223,8 @@ final class ResourcePublisher {
                 resource.generation(),
                 resource.takeOver(),
                 offset,
-                context.clock().instant().truncatedTo(ChronoUnit.SECONDS));
+                context.clock().instant().truncatedTo(ChronoUnit.SECONDS),
+                null);
     }
 
     private PublicationState state(HubResource resource, String hash, Publication sent) {

@@ -120,10 +120,6 @@ public record ResourceStatus(
             @Nullable String sealedHash) {
         static final long WITHHELD = -1;
 
-        public Publication(long generation, @Nullable String takeOver, long offset, Instant at) {
-            this(generation, takeOver, offset, at, null);
-        }
-
         /** Returns this record with a note of the version that is in force for it. */
         Publication acceptedAs(Wish wish) {
             return new Publication(

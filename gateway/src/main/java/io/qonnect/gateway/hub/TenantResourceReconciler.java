@@ -113,7 +113,7 @@ public final class TenantResourceReconciler {
                             .ownedBy(owner)
                             .takingOver(resource.asksToTakeOver()));
             sent = new Publication(
-                    resource.generation(), resource.takeOver(), offset, now.truncatedTo(ChronoUnit.SECONDS));
+                    resource.generation(), resource.takeOver(), offset, now.truncatedTo(ChronoUnit.SECONDS), null);
         }
         report(resource, state, sent);
         return state.health().kind() == ResourceHealth.Kind.Reconciling ? RECHECK : Optional.empty();

@@ -102,7 +102,7 @@ public final class KubernetesUserResolver {
                         holder -> holder.expires() == null || clock.instant().isBefore(holder.expires())))
                 .thenCompose(found -> found.map(holder -> rights(holder.subject(), namespaces)
                                 .thenApply(rights ->
-                                        Optional.of(new User(holder.subject().name(), rights, holder.expires()))))
+                                        Optional.of(new User(holder.subject().name(), rights, holder.expires(), null))))
                         .orElse(CompletableFuture.completedFuture(Optional.empty())));
     }
 

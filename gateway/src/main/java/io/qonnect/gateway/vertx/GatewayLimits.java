@@ -32,11 +32,6 @@ public record GatewayLimits(
      */
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Creates limits that trust no proxy. */
-    public GatewayLimits(int requestsPerSecond, int streams, int streamsPerUser) {
-        this(requestsPerSecond, streams, streamsPerUser, DEFAULT_COMMANDS, TrustedProxies.NONE);
-    }
-
     /** Returns how many commands one user at one address may run at once. */
     int commandsPerUser() {
         return Math.max(1, commands / 4);

@@ -264,7 +264,7 @@ class IncidentsTest {
         loseFogEnergy()
                 .strand(PAPER, Map.of("ConstraintViolated", 1))
                 .editProfile("fog-cost", profile -> profile.withCordoned(false));
-        Constraint clean = new Constraint("carbon.intensity", Constraint.Op.lte, 400, "400 gCO2eq/kWh", false);
+        Constraint clean = new Constraint("carbon.intensity", Constraint.Op.lte, 400, "400 gCO2eq/kWh", false, null);
         gateway.add(Topics.APPLICATIONS, PAPER.toString(), gateway.read(state -> {
             Wish wish = Objects.requireNonNull(state.view().wishes().get(PAPER));
             ApplicationSpec spec = wish.wanted().orElseThrow();
@@ -274,7 +274,9 @@ class IncidentsTest {
                     List.of(clean),
                     spec.qos().whenUnknown(),
                     List.of());
-            return new Wish(PAPER, wish.generation(), wish.hash(), false, spec.withQos(qos));
+            return Wish.builder(PAPER, wish.generation(), wish.hash())
+                    .spec(spec.withQos(qos))
+                    .build();
         }));
 
         assertThat(incident().actions())
@@ -364,16 +366,12 @@ class IncidentsTest {
                 state.view().decisionState().decision(PAPER).orElseThrow().copy("fog", "fog-cost")));
         scene.report(
                 "fog-cost",
-                new ComponentReport(
-                        PAPER.component("fog"),
-                        next.stamp(),
-                        next.generation(),
-                        CopyCondition.Progressing,
-                        true,
-                        1,
-                        1,
-                        null,
-                        null));
+                ComponentReport.builder(
+                                PAPER.component("fog"), next.stamp(), next.generation(), CopyCondition.Progressing)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .build());
 
         assertThat(incident().down()).extracting(Incident.Down::application).doesNotContain(PAPER);
         assertThat(incident().longestWaitSeconds()).isEqualTo(15);

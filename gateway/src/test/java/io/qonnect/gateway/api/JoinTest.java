@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.client.kafka.RegistrationWriter;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
-import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.gateway.fixture.TestLimits;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.invite.Invitation;
 import io.qonnect.kb.invite.InvitationRecord;
@@ -122,7 +122,7 @@ class JoinTest {
 
     @Test
     void limitsTheRequestsOfAnAddress() {
-        try (RecordedGateway narrow = new RecordedGateway(new GatewayLimits(1, 1, 1))) {
+        try (RecordedGateway narrow = new RecordedGateway(TestLimits.limits(1, 1, 1))) {
             assertThat(IntStream.range(0, 100)
                             .map(i -> narrow.as("nobody")
                                     .send("POST", "/join", "{}")

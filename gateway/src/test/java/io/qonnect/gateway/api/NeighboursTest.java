@@ -150,7 +150,7 @@ class NeighboursTest {
             gateway.add(
                     Topics.TENANTS,
                     Tenant.DEFAULT,
-                    new Tenant(Tenant.DEFAULT, 1, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+                    Tenant.builder(Tenant.DEFAULT, 1).build());
         }
         records.run(
                 Neighbourhood.caller(OWN, declaresCall),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.RequestGenerator;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
@@ -23,7 +24,8 @@ class OpenApiTest {
     void answersEveryOperationAsDescribed() {
         gateway.advise();
         Keyring keys = Keyring.generate();
-        gateway.add(Topics.KEYS, SealingStatus.KEY, new SealingStatus(keys.newest(), keys.keyIds(), true, false));
+        gateway.add(
+                Topics.KEYS, SealingStatus.KEY, TestRecords.sealingStatus(keys.newest(), keys.keyIds(), true, false));
         for (RequestGenerator.Request request : new RequestGenerator(1, BOOKINFO, "ratings", "fog-energy").valid()) {
             // expect errors from three operations: the recorded topics have no earlier version to compare with, and no
             // failure to resume from

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
 import io.qonnect.kb.history.HistoryRecord;
@@ -108,9 +109,7 @@ class ReadingTest {
                 Topics.HISTORY,
                 "totals",
                 new HistoryRecord(
-                        gateway.now(),
-                        null,
-                        List.of(new HistoryRecord.Total(BOOKINFO, 300, used, used.times(3), Map.of()))));
+                        gateway.now(), null, List.of(TestRecords.total(BOOKINFO, 300, used, used.times(3), Map.of()))));
 
         JsonNode savings = api.get("/savings?since=24h").is(200).json();
 
@@ -166,7 +165,7 @@ class ReadingTest {
                 "move",
                 new HistoryRecord(
                         ended,
-                        new HistoryRecord.Move(BOOKINFO.component(component), "old", first, 20, "cheaper"),
+                        new HistoryRecord.Move(BOOKINFO.component(component), "old", first, 20, "cheaper", null, null),
                         List.of()));
 
         JsonNode stays = api.get("/applications/bookinfo/bookinfo").json().at("/timeline/0/stays");
@@ -183,7 +182,7 @@ class ReadingTest {
         gateway.add(
                 Topics.EVENTS,
                 BOOKINFO.toString(),
-                new Event(
+                Event.of(
                         gateway.now(),
                         Event.Severity.Warning,
                         "Odd",

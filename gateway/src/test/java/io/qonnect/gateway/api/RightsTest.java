@@ -6,6 +6,7 @@ import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.RequestGenerator;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
@@ -44,8 +45,7 @@ class RightsTest {
         gateway.add(
                 Topics.HISTORY,
                 "totals",
-                new HistoryRecord(
-                        gateway.now(), null, List.of(new HistoryRecord.Total(FOREIGN, 300, used, null, Map.of()))));
+                new HistoryRecord(gateway.now(), null, List.of(TestRecords.total(FOREIGN, 300, used, null, Map.of()))));
         gateway.accept(Documents.withSecret(RecordedGateway.OWN, OWN.name(), "old"));
         assertThat(gateway.as("viewer").get("/overview").text()).contains("4242");
 

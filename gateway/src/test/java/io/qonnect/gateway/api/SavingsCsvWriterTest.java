@@ -22,7 +22,7 @@ class SavingsCsvWriterTest {
         SavingsAggregator aggregator = new SavingsAggregator(Instant.EPOCH, any -> true);
         aggregator.accept(new HistoryRecord(
                 Instant.parse("2026-05-01T00:10:00Z"),
-                new HistoryRecord.Move(WEB.component("ui"), "north", "south", 20, "", MoveCause.Failover),
+                new HistoryRecord.Move(WEB.component("ui"), "north", "south", 20, "", MoveCause.Failover, null),
                 List.of()));
         aggregator.accept(new HistoryRecord(
                 Instant.parse("2026-05-01T00:30:00Z"),

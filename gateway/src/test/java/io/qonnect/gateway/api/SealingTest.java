@@ -7,6 +7,7 @@ import io.qonnect.client.seal.DocumentSealer;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.RecordedGateway;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
@@ -112,7 +113,8 @@ class SealingTest {
     }
 
     private void announce(boolean undone) {
-        gateway.add(Topics.KEYS, SealingStatus.KEY, new SealingStatus(keys.newest(), keys.keyIds(), false, undone));
+        gateway.add(
+                Topics.KEYS, SealingStatus.KEY, TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, undone));
     }
 
     private String opened(int record) throws IOException, SealException {

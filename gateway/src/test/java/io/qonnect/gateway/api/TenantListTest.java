@@ -19,7 +19,8 @@ class TenantListTest {
     void declareTenants() {
         for (String name : List.of("bank", Tenant.DEFAULT)) {
             Tenant.Quota quota = new Tenant.Quota(null, null, null, name.equals("bank") ? 1L : 2L << 30, false, null);
-            gateway.add(Topics.TENANTS, name, new Tenant(name, 1, false, List.of(), List.of(), List.of(), quota));
+            gateway.add(
+                    Topics.TENANTS, name, Tenant.builder(name, 1).quota(quota).build());
         }
         gateway.accept("""
                 {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: door, namespace: hello}, spec: {components: [{name: web, manifests: [

@@ -76,7 +76,7 @@ final class CommandUsers implements UserChangeWriter {
     Result run(Rights rights, Function<String, Rights> rightsIn, CommandRequest request) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = runner.run(request, new User(NAME, rights, null), rightsIn, out, err);
+        int code = runner.run(request, new User(NAME, rights, null, null), rightsIn, out, err);
         return new Result(code, out.toString(), err.toString());
     }
 
@@ -89,17 +89,16 @@ final class CommandUsers implements UserChangeWriter {
                 Optional.ofNullable(value)
                         .flatMap(bytes -> ApplicationReader.read(bytes).value())
                         .map(read -> read.wish(offset))
-                        .orElse(new Wish(application, offset, ApplicationSpecHasher.DELETED, true, null)));
+                        .orElse(Wish.builder(application, offset, ApplicationSpecHasher.DELETED)
+                                .deleted(true)
+                                .build()));
         return offset;
     }
 
     @Override
     public long tenant(String name, JsonNode document, ChangeHeaders headers) {
         long offset = collect(TenantDocumentCodec.key(name), Json.bytes(document), headers);
-        gateway.add(
-                Topics.TENANTS,
-                name,
-                new Tenant(name, offset, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+        gateway.add(Topics.TENANTS, name, Tenant.builder(name, offset).build());
         return offset;
     }
 

@@ -13,10 +13,10 @@ import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.report.ExpiringClaim;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.seal.Keyring;
@@ -61,20 +61,19 @@ class CommandVisibilityTest {
         AppKey marked = new AppKey(MARK, OWN.name());
         Instant now = gateway.now();
         gateway.accept(document(marked, "x"));
-        gateway.add(
-                Topics.TENANTS, MARK, new Tenant(MARK, 1, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+        gateway.add(Topics.TENANTS, MARK, Tenant.builder(MARK, 1).build());
         gateway.add(
                 Topics.HISTORY,
                 "totals",
                 new HistoryRecord(
                         now,
                         null,
-                        List.of(new HistoryRecord.Total(
+                        List.of(TestRecords.total(
                                 marked, 300, new EstimatedConsumption(Map.of(), 4242.0, null), null, Map.of()))));
         gateway.add(
                 Topics.EVENTS,
                 "",
-                new Event(
+                Event.of(
                         now,
                         Event.Severity.Warning,
                         EventReasons.CLUSTER_SUSPECTED,
@@ -86,7 +85,7 @@ class CommandVisibilityTest {
         gateway.add(
                 Topics.EVENTS,
                 marked.toString(),
-                new Event(
+                Event.of(
                         now,
                         Event.Severity.Warning,
                         EventReasons.SPEC_ACCEPTED,
@@ -98,11 +97,11 @@ class CommandVisibilityTest {
         gateway.add(
                 Topics.deadLetters(Topics.SPECS),
                 "",
-                new DeadLetter(Topics.SPECS, 0, 40_000, "SYNTAX", List.of(MARK), null, 1, "", ""));
+                TestRecords.deadLetter(Topics.SPECS, 0, 40_000, "SYNTAX", List.of(MARK), null, 1, "", ""));
         gateway.add(
                 Topics.deadLetters(Topics.SPECS),
                 MARK + "/new",
-                new DeadLetter(Topics.SPECS, 0, 40_001, "SYNTAX", List.of(MARK), MARK + "/new", 1, "", ""));
+                TestRecords.deadLetter(Topics.SPECS, 0, 40_001, "SYNTAX", List.of(MARK), MARK + "/new", 1, "", ""));
         gateway.add(
                 Topics.reports(CLUSTER),
                 Report.EXPIRING_KEY,
@@ -254,7 +253,7 @@ class CommandVisibilityTest {
             gateway.add(
                     Topics.TENANTS,
                     Tenant.DEFAULT,
-                    new Tenant(Tenant.DEFAULT, 1, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+                    Tenant.builder(Tenant.DEFAULT, 1).build());
         }
         records.run(
                 Neighbourhood.caller(CALLER, declaresCall),

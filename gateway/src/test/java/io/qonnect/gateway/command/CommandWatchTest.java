@@ -48,7 +48,7 @@ class CommandWatchTest {
     private Future<Integer> start(String line, Writer output) {
         return threads.submit(() -> users.runner.run(
                 new CommandRequest(List.of(line.split(" ")), CommandUsers.PIPE, null),
-                new User("ada", CommandUsers.TEAM, null),
+                new User("ada", CommandUsers.TEAM, null, null),
                 any -> Optional.ofNullable(rights).orElseThrow(() -> new ApiError(401, "Log in.")),
                 output,
                 err));
@@ -62,7 +62,7 @@ class CommandWatchTest {
         gateway.add(
                 Topics.EVENTS,
                 application,
-                new Event(
+                Event.of(
                         gateway.now(),
                         Event.Severity.Normal,
                         EventReasons.SPEC_ACCEPTED,
@@ -132,7 +132,7 @@ class CommandWatchTest {
         gateway.add(
                 Topics.EVENTS,
                 "fog-energy",
-                new Event(
+                Event.of(
                         gateway.now(),
                         Event.Severity.Warning,
                         EventReasons.CLUSTER_REVOKED,

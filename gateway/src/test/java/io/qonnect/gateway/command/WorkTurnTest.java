@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class WorkTurnTest {
-    private final WorkTurn.Lanes lanes = new WorkTurn.Lanes();
+    private final WorkTurn.Lanes lanes = WorkTurn.Lanes.create();
 
     @Test
     void aCommandThatWaitsForMemoryHoldsUpNoSmallerOne() {

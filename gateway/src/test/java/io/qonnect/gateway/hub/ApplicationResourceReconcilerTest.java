@@ -233,7 +233,9 @@ class ApplicationResourceReconcilerTest {
         hub.put(
                 Topics.APPLICATIONS,
                 "shop/web",
-                new Wish(accepted.application(), accepted.generation(), "of the earlier reader", false, earlier)
+                Wish.builder(accepted.application(), accepted.generation(), "of the earlier reader")
+                        .spec(earlier)
+                        .build()
                         .ownedBy("hub/main"));
         hub.pass(700);
         assertThat(hub.wish("web").generation()).isEqualTo(accepted.generation());

@@ -22,12 +22,12 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.invite.InvitationRecord;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
-import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
@@ -127,7 +127,7 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
             put(
                     Topics.deadLetters(Topics.SPECS),
                     key,
-                    new DeadLetter(Topics.SPECS, 0, record.offset(), code, List.of(code), key, 0, "", ""));
+                    TestRecords.deadLetter(Topics.SPECS, 0, record.offset(), code, List.of(code), key, 0, "", ""));
             return;
         }
         AdmissionResult result = ChangeAdmission.decideFinally(
@@ -161,7 +161,7 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
             put(
                     Topics.deadLetters(Topics.SPECS),
                     key,
-                    new DeadLetter(Topics.SPECS, 0, record.offset(), code, List.of(code), key, 0, "", ""));
+                    TestRecords.deadLetter(Topics.SPECS, 0, record.offset(), code, List.of(code), key, 0, "", ""));
         } else {
             result.newVersions()
                     .forEach(wish -> put(Topics.APPLICATIONS, wish.application().toString(), wish));
@@ -193,7 +193,7 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     void setSealing(Keyring next, boolean on, boolean refusesClear) throws SealException {
         keys = next;
         seals = on;
-        put(Topics.KEYS, SealingStatus.KEY, new SealingStatus(next.newest(), next.keyIds(), refusesClear, !on));
+        put(Topics.KEYS, SealingStatus.KEY, TestRecords.sealingStatus(next.newest(), next.keyIds(), refusesClear, !on));
         for (Wish wish : model.read(state -> List.copyOf(state.view().wishes().values()))) {
             ApplicationSpec spec = asStored(wish.wanted().orElseThrow());
             put(
@@ -204,7 +204,8 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     }
 
     long put(String topic, String key, Object value) {
-        model.accept(List.of(new TopicRecord(topic, 0, ++offsets, now.toEpochMilli(), key, Json.bytes(value))));
+        model.accept(
+                List.of(TopicRecord.withoutHeaders(topic, 0, ++offsets, now.toEpochMilli(), key, Json.bytes(value))));
         return offsets;
     }
 

@@ -8,10 +8,10 @@ import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.admission.tenant.TenantOwnershipCheck;
 import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.ChangeHeaders;
-import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
@@ -94,7 +94,7 @@ final class InMemoryTenants implements TenantApi {
                 hub.put(
                         Topics.deadLetters(Topics.SPECS),
                         key,
-                        new DeadLetter(
+                        TestRecords.deadLetter(
                                 Topics.SPECS, 0, record.offset(), code.get(), List.of(code.get()), key, 0, "", ""));
             } else {
                 hub.put(

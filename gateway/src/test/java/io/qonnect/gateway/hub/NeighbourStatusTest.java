@@ -44,6 +44,6 @@ class NeighbourStatusTest {
     }
 
     private void put(String topic, String key, Object value) {
-        complete.accept(new TopicRecord(topic, 0, hub.put(topic, key, value), 0, key, Json.bytes(value)));
+        complete.accept(TopicRecord.withoutHeaders(topic, 0, hub.put(topic, key, value), 0, key, Json.bytes(value)));
     }
 }

@@ -26,7 +26,7 @@ class ClusterMetricHistoryTest {
     @Test
     void takesTheTimeBeforeTheFirstProfileFromTheSourceInForce() {
         curves.accept(reading("market", ReadingSubject.cluster("fog-1"), -120, 1), NOW);
-        curves.accept(reading("market", new ReadingSubject(null, Map.of(), null), -180, 7), NOW);
+        curves.accept(reading("market", new ReadingSubject(null, Map.of(), null, null), -180, 7), NOW);
         curves.accept(reading("other", ReadingSubject.cluster("fog-1"), -240, 8), NOW);
         curves.accept(reading("market", ReadingSubject.cluster("fog-1"), -15, 9), NOW);
         curves.accept(profile(2, List.of()), at(-30), NOW);
@@ -67,27 +67,26 @@ class ClusterMetricHistoryTest {
                 source,
                 List.of(new Reading.Interval(at(minute), at(minute + 60), value)),
                 false,
+                null,
                 null);
     }
 
     private static ClusterProfile profile(double value, List<ValueTrend.Step> steps) {
         ValueTrend.Range range = ValueTrend.Range.of(value);
         ValueTrend trend = new ValueTrend(at(600), range, range, null, ValueTrend.Outlook.Calendar, steps);
-        Fact fact = new Fact(value, UNIT, FactState.Fresh, "market", NOW, null, trend, null);
-        return new ClusterProfile(
-                "fog-1",
-                true,
-                Tier.fog,
-                null,
-                null,
-                Map.of(),
-                false,
-                true,
-                null,
-                Map.of(METRIC, fact),
-                Capacity.NONE,
-                "a",
-                0);
+        Fact fact = Fact.builder(value, UNIT, FactState.Fresh, "market")
+                .observedAt(NOW)
+                .course(trend)
+                .build();
+        return ClusterProfile.builder("fog-1")
+                .registered(true)
+                .tier(Tier.fog)
+                .ready(true)
+                .facts(Map.of(METRIC, fact))
+                .capacity(Capacity.NONE)
+                .incarnation("a")
+                .sequence(0)
+                .build();
     }
 
     private static List<Number> point(int minute, double value) {

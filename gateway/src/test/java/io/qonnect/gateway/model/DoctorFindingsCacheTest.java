@@ -23,7 +23,8 @@ class DoctorFindingsCacheTest {
     }
 
     private static List<Finding> waiting(String text) {
-        return List.of(
-                new Finding(Finding.Area.scoring, Finding.Level.problem, text, null, RunbookEntry.NOTHING_SCORED));
+        return List.of(Finding.builder(Finding.Area.scoring, Finding.Level.problem, text)
+                .runbook(RunbookEntry.NOTHING_SCORED)
+                .build());
     }
 }

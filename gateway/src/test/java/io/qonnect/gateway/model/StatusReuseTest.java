@@ -35,7 +35,7 @@ class StatusReuseTest {
         gateway.add(
                 Topics.TENANTS,
                 Tenant.DEFAULT,
-                new Tenant(Tenant.DEFAULT, 1, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE));
+                Tenant.builder(Tenant.DEFAULT, 1).build());
         records.run(Neighbourhood.caller(CALLER, true), Neighbourhood.HOME, List.of("db.next-door"));
         records.runNeighbour(Neighbourhood.HOME, "hello/caller");
         gateway.refresh();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.EventReader;
 import io.qonnect.gateway.fixture.RecordedGateway;
+import io.qonnect.gateway.fixture.TestLimits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GatewayLimitsTest {
     @AutoClose
-    private final RecordedGateway gateway = new RecordedGateway(new GatewayLimits(5, 3, 2));
+    private final RecordedGateway gateway = new RecordedGateway(TestLimits.limits(5, 3, 2));
 
     private final ApiClient api = gateway.as("admin");
 

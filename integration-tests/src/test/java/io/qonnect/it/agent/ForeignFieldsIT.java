@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.agent.data.kubernetes.KubeDataCluster;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
@@ -114,7 +115,8 @@ class ForeignFieldsIT {
                 new OwnershipLabeler("qonnect"),
                 ExclusiveComponentWriteGuard.ALWAYS,
                 Clock.systemUTC(),
-                Duration.ofDays(1));
+                Duration.ofDays(1),
+                KubeDataCluster.DEFAULT_IMAGE);
     }
 
     @Test
@@ -373,30 +375,33 @@ class ForeignFieldsIT {
 
     private Command command(String application, JsonNode... objects) {
         seq++;
-        return new Command(component(application), new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(objects));
+        return Command.builder(component(application), new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
     }
 
     private Command ofFirstVersion(JsonNode object) {
-        return new Command(component("shop"), new Stamp(7, ++seq), 1, Command.Action.Run, 1, List.of(object));
+        return Command.builder(component("shop"), new Stamp(7, ++seq), 1, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(object))
+                .build();
     }
 
     private Command adopting(String application, JsonNode... objects) {
         seq++;
-        return new Command(
-                component(application),
-                new Stamp(7, seq),
-                seq,
-                Command.Action.Run,
-                1,
-                null,
-                List.of(objects),
-                false,
-                true);
+        return Command.builder(component(application), new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .adopt(true)
+                .build();
     }
 
     private Command stop(String application, Command.Action action, boolean forGood) {
         seq++;
-        return new Command(component(application), new Stamp(7, seq), seq, action, 0, null, List.of(), forGood);
+        return Command.builder(component(application), new Stamp(7, seq), seq, action)
+                .permanent(forGood)
+                .build();
     }
 
     /** Executes a command until it is done, as the agent does. */

@@ -11,12 +11,14 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
@@ -97,7 +99,7 @@ class LoadBalancerConversionIT {
 
     @BeforeEach
     void createAnAgentAndAwaitTheWebhook() throws ApiFailure {
-        reconciler = new ComponentReconciler(api, labels);
+        reconciler = TestReconcilers.reconciler(api, labels);
         links = new ClusterLinkApplier(api, labels, application);
         api.createNamespace(application.namespace());
         await().atMost(TIMEOUT)
@@ -198,13 +200,16 @@ class LoadBalancerConversionIT {
 
     private JsonNode link(ObjectNode service) throws ApiFailure {
         service.withObject("/metadata/labels").put(Links.LINK, "web");
-        links.apply(new Links(application, new Stamp(7, 1), List.of(), List.of(service)));
+        links.apply(TestRecords.links(application, new Stamp(7, 1), List.of(), List.of(service)));
         return api.get(ObjectRef.of(service)).orElseThrow();
     }
 
     private JsonNode run(long version, ObjectNode service) throws ApiFailure {
-        Command command = new Command(
-                application.component("web"), new Stamp(7, version), version, Command.Action.Run, 1, List.of(service));
+        Command command = Command.builder(
+                        application.component("web"), new Stamp(7, version), version, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(service))
+                .build();
         CommandOutcome outcome = reconciler.reconcile(command, api.inventory(application));
         assertThat(outcome.phase()).as(outcome.message()).isEqualTo(CommandOutcome.Phase.Applied);
         return api.get(ObjectRef.of(service)).orElseThrow();

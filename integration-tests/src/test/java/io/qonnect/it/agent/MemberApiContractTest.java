@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.drift.ObjectFingerprint;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.CreatedJob;
+import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.JobResult;
 import io.qonnect.agent.inventory.ObjectRef;
@@ -403,8 +404,18 @@ abstract class MemberApiContractTest {
                 "done", new CreatedJob(3, "b", new JobResult(true, null, null)),
                 "failed", new CreatedJob(3, "c", new JobResult(false, "BackoffLimitExceeded", "it failed")));
         List<ObjectRef> objects = List.of(ObjectRef.of(config("a", "1")));
-        InventoryEntry entry =
-                new InventoryEntry(new Stamp(7, 1), 3, Command.Action.Run, objects, null, jobs, Set.of("data-web-0"));
+        InventoryEntry entry = new InventoryEntry(
+                new Stamp(7, 1),
+                3,
+                Command.Action.Run,
+                objects,
+                null,
+                jobs,
+                Set.of("data-web-0"),
+                List.of(),
+                false,
+                false,
+                EntryDetails.NONE);
         return new AppInventory(application, null, true, Map.of("web", entry), null);
     }
 

@@ -108,7 +108,9 @@ class SetBackIT {
         ObjectNode config = Json.mapper().createObjectNode();
         config.put("apiVersion", "v1").put("kind", "ConfigMap");
         config.putObject("metadata").put("name", component.component()).put("namespace", "shop");
-        return new Command(
-                component, new Stamp(7, seq), 1, action, 1, action == Command.Action.Run ? List.of(config) : List.of());
+        return Command.builder(component, new Stamp(7, seq), 1, action)
+                .replicas(1)
+                .objects(action == Command.Action.Run ? List.of(config) : List.of())
+                .build();
     }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.reconcile.ComponentReconciler;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
@@ -47,7 +48,7 @@ abstract class UpdateCases extends ApiServerContractTest {
         agent = new KubeMemberClusterApi(
                 KubeClients.of(cluster().agentKubeconfig()).calls());
         agent.inventories();
-        reconciler = new ComponentReconciler(agent, new OwnershipLabeler("qonnect"));
+        reconciler = TestReconcilers.reconciler(agent, new OwnershipLabeler("qonnect"));
     }
 
     /**
@@ -244,7 +245,7 @@ abstract class UpdateCases extends ApiServerContractTest {
         Files.writeString(
                 kubeconfig, LeastRights.only(cluster().view(), cluster().agentKubeconfig()));
         agent = new KubeMemberClusterApi(KubeClients.of(kubeconfig).calls());
-        reconciler = new ComponentReconciler(agent, new OwnershipLabeler("qonnect"));
+        reconciler = TestReconcilers.reconciler(agent, new OwnershipLabeler("qonnect"));
         ObjectNode robot = json("{'apiVersion':'v1','kind':'ServiceAccount','metadata':{'name':'robot'}}");
         ObjectNode web = workload("Deployment", "web", 0, "web:1");
         run(1, robot, web);
@@ -375,16 +376,11 @@ abstract class UpdateCases extends ApiServerContractTest {
             here.withObject("/metadata").put("namespace", appNamespace());
             manifests.add(here);
         }
-        Command command = new Command(
-                application.component("web"),
-                new Stamp(7, seq),
-                seq,
-                Command.Action.Run,
-                1,
-                null,
-                List.copyOf(manifests),
-                false,
-                adopts);
+        Command command = Command.builder(application.component("web"), new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.copyOf(manifests))
+                .adopt(adopts)
+                .build();
         AtomicReference<CommandOutcome> last = new AtomicReference<>();
         await("the command comes to an end")
                 .atMost(Duration.ofSeconds(60))

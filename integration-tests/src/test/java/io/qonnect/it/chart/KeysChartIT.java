@@ -9,6 +9,7 @@ import io.qonnect.cli.Main;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
@@ -174,7 +175,7 @@ class KeysChartIT {
                     Topics.KEYS,
                     "io.qonnect.keys.v1",
                     SealingStatus.KEY,
-                    Json.bytes(new SealingStatus(keys.newest(), keys.keyIds(), false, undone)));
+                    Json.bytes(TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, undone)));
         }
     }
 

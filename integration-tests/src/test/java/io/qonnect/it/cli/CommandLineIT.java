@@ -15,6 +15,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.DeadLetter;
@@ -108,7 +109,7 @@ class CommandLineIT {
     @Test
     void reportsWhySpecWasRefused() throws Exception {
         long next = end(Topics.SPECS);
-        DeadLetter letter = new DeadLetter(
+        DeadLetter letter = TestRecords.deadLetter(
                 Topics.SPECS, 0, next, "OBJECT_OWNED", List.of("Service/web is of other/other."), null, 1, "0", "");
         send(Topics.deadLetters(Topics.SPECS), "bookinfo/bookinfo", letter);
         assertThat(run("publish", "-f", EXAMPLE, "--wait")).isEqualTo(1);
@@ -287,8 +288,7 @@ class CommandLineIT {
         send(
                 Topics.EVENTS,
                 "fog-7",
-                new Event(
-                        Instant.EPOCH, Severity.Warning, "ClusterLost", "lead-1", null, null, "fog-7", "It is lost."));
+                Event.of(Instant.EPOCH, Severity.Warning, "ClusterLost", "lead-1", null, null, "fog-7", "It is lost."));
         assertThat(run("events", "fog-7")).isZero();
         assertThat(out.toString()).contains("ClusterLost  lead-1: It is lost.");
         clear();

@@ -57,8 +57,9 @@ class ConsoleAdviceIT {
             QosSpec qos = new QosSpec(
                     spec.qos().weights(),
                     spec.qos().algorithm(),
-                    List.of(new Constraint("power.node", Constraint.Op.lt, 0, "<b>0</b> W")),
-                    spec.qos().whenUnknown());
+                    List.of(new Constraint("power.node", Constraint.Op.lt, 0, "<b>0</b> W", false, null)),
+                    spec.qos().whenUnknown(),
+                    List.of());
             gateway.add(
                     Topics.APPLICATIONS,
                     wish.application().toString(),

@@ -138,7 +138,7 @@ class ConsoleLimitsIT {
         gateway.add(
                 Topics.EVENTS,
                 key,
-                new Event(gateway.now(), Event.Severity.Normal, "Noted", "test", key, null, null, message));
+                Event.of(gateway.now(), Event.Severity.Normal, "Noted", "test", key, null, null, message));
     }
 
     private static String address(RecordedGateway gateway) {

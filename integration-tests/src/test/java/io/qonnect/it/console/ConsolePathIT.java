@@ -60,7 +60,8 @@ class ConsolePathIT {
                     "fog-energy",
                     30,
                     MARKUP,
-                    MoveCause.Failover);
+                    MoveCause.Failover,
+                    null);
             gateway.add(
                     Topics.HISTORY,
                     "move",

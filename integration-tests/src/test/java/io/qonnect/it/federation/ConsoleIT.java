@@ -8,6 +8,7 @@ import io.qonnect.client.backup.Backup;
 import io.qonnect.it.console.Browser;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.event.Event;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
@@ -143,7 +144,7 @@ class ConsoleIT {
     @Order(5)
     void saysWhatItSaved() {
         // The test writes a usage total itself, because Streams writes totals only every five minutes.
-        HistoryRecord.Total total = new HistoryRecord.Total(
+        HistoryRecord.Total total = TestRecords.total(
                 AppKey.parse("console-past"),
                 300,
                 new EstimatedConsumption(Map.of("EUR", 30.0), 2500.0, null),
@@ -172,7 +173,7 @@ class ConsoleIT {
     @Order(7)
     void keepsMarkupQuotesAndLineBreaksAsText() {
         String key = "console-shop/console-shop";
-        Event event = new Event(Instant.now(), Event.Severity.Warning, "Noted", MARKUP, key, "web", null, MARKUP);
+        Event event = Event.of(Instant.now(), Event.Severity.Warning, "Noted", MARKUP, key, "web", null, MARKUP);
         fleet.send(Topics.EVENTS, key, Json.bytes(event));
         browser.click("Events");
         browser.awaitText("tbody", MARKUP_SHOWN);

@@ -78,7 +78,8 @@ class RestartIT {
         fleet.awaitPlaced(app.name(), Map.of("web", "fog-energy"));
         Map<String, String> before = specs("fog-energy", app.name());
         ComponentKey key = ComponentKey.parse("stale/stale/web");
-        Command planted = new Command(key, new Stamp(1, 1), 0, Command.Action.Stop, 0, List.of());
+        Command planted =
+                Command.builder(key, new Stamp(1, 1), 0, Command.Action.Stop).build();
 
         fleet.send(Topics.commands("fog-energy"), key.toString(), Json.bytes(planted));
 

@@ -5,6 +5,7 @@ import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
@@ -54,7 +55,7 @@ final class InMemoryFederation {
             InMemoryMemberApi api = new InMemoryMemberApi();
             lead.cluster(cluster);
             apis.put(cluster, api);
-            agents.put(cluster, new ComponentReconciler(api, new OwnershipLabeler("qonnect")));
+            agents.put(cluster, TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect")));
         }
     }
 
@@ -112,8 +113,11 @@ final class InMemoryFederation {
     }
 
     private static ComponentReport report(Command command, CopyCondition condition, int pods) {
-        return new ComponentReport(
-                command.component(), command.stamp(), command.generation(), condition, true, pods, pods, null, null);
+        return ComponentReport.builder(command.component(), command.stamp(), command.generation(), condition)
+                .podsScheduled(true)
+                .readyReplicas(pods)
+                .wantedReplicas(pods)
+                .build();
     }
 
     /** Sends the commands of new decisions. Returns whether there were any decisions. */

@@ -15,6 +15,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionLogReducer;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.RecordHeaders;
@@ -136,7 +137,10 @@ final class LeadEnvironment implements AutoCloseable {
                 Report.of(
                         "agent-1",
                         next(cluster),
-                        new NodeReport("node-1", true, true, true, NODE, Resources.ZERO, Map.of(), Map.of())));
+                        NodeReport.builder("node-1")
+                                .allocatable(NODE)
+                                .requested(Resources.ZERO)
+                                .build()));
         hearts.add(beats.scheduleAtFixedRate(() -> beat(cluster), 0, 250, TimeUnit.MILLISECONDS));
     }
 
@@ -149,21 +153,20 @@ final class LeadEnvironment implements AutoCloseable {
     }
 
     private void beat(String cluster) {
-        report(cluster, "heartbeat", Report.of("agent-1", next(cluster), new Heartbeat(250, true, false)));
+        report(
+                cluster,
+                "heartbeat",
+                Report.of("agent-1", next(cluster), Heartbeat.builder(250).build()));
     }
 
     /** Reports a copy as Available. */
     void available(AppKey app, Copy copy) {
-        ComponentReport report = new ComponentReport(
-                app.component(copy.component()),
-                copy.stamp(),
-                copy.generation(),
-                CopyCondition.Available,
-                true,
-                copy.replicas(),
-                copy.replicas(),
-                null,
-                null);
+        ComponentReport report = ComponentReport.builder(
+                        app.component(copy.component()), copy.stamp(), copy.generation(), CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(copy.replicas())
+                .wantedReplicas(copy.replicas())
+                .build();
         String key = "component/" + report.component();
         report(copy.cluster(), key, Report.of("agent-1", next(copy.cluster()), report));
     }
@@ -192,15 +195,15 @@ final class LeadEnvironment implements AutoCloseable {
     void publishSheet(String app, long generation, String... clusters) {
         List<CandidateCluster> candidates = new ArrayList<>();
         for (String cluster : clusters) {
-            candidates.add(new CandidateCluster(cluster, 1.0 - candidates.size() * 0.4, 0, List.of()));
+            candidates.add(TestRecords.candidate(cluster, 1.0 - candidates.size() * 0.4, 0, List.of()));
         }
-        ScoreSheet sheet = new ScoreSheet(
+        ScoreSheet sheet = TestRecords.sheet(
                 AppKey.parse(app),
                 generation,
                 generation,
                 RankingAlgorithm.Borda,
                 false,
-                List.of(new ComponentScores("front", candidates, candidates.size(), Map.of(), List.of())));
+                List.of(ComponentScores.withoutOffers("front", candidates, candidates.size(), Map.of(), List.of())));
         send(Topics.SCORE_SHEETS, AppKey.parse(app).toString(), Json.bytes(sheet));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.qonnect.it.real.MeshCaller.CallResult;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.testbed.federation.Federation;
@@ -96,7 +97,7 @@ class IstioIT {
             Istiod.define(federation.member(cluster.name()).view());
         }
         federation.real().useDriver(driver, federation.bootstrapServers());
-        Connectivity mesh = new Connectivity(driver, "testbed", null, Map.of());
+        Connectivity mesh = TestRecords.connectivity(driver, "testbed", null, Map.of());
         FederationTopicInitializer.prepare(
                 federation.bootstrapServers(),
                 federation.clusters().stream()

@@ -16,6 +16,7 @@ import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.gateway.Gateway;
 import io.qonnect.gateway.vertx.login.LoginFactory;
 import io.qonnect.it.testbed.NeedsTools;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
@@ -190,7 +191,7 @@ class SecuredIT {
                     Topics.KEYS,
                     "test",
                     SealingStatus.KEY,
-                    Json.bytes(new SealingStatus(keys.newest(), keys.keyIds(), false, false)));
+                    Json.bytes(TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, false)));
             int code = runAs("submitter", "publish", "-f", secret.toString(), "--name", "sealed");
             intake.send(Topics.KEYS, "test", SealingStatus.KEY, null);
             assertThat(code).as(() -> err.toString()).isZero();

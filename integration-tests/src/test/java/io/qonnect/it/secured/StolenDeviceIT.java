@@ -178,7 +178,11 @@ class StolenDeviceIT {
         Report report = Report.of(
                 "thief-" + application,
                 1,
-                new ComponentReport(key, new Stamp(0, 1), 0, CopyCondition.Available, true, 1, 1, null, null));
+                ComponentReport.builder(key, new Stamp(0, 1), 0, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .build());
         try (var producer = new KafkaProducer<>(
                 access(federation, CLUSTER).client(Map.of()), new StringSerializer(), new ByteArraySerializer())) {
             producer.send(new ProducerRecord<>(Topics.reports(CLUSTER), Report.COMPONENT_KEY + key, Json.bytes(report)))

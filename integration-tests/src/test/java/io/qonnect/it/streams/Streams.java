@@ -131,15 +131,11 @@ final class Streams implements AutoCloseable {
                             : new NodeReading(String.valueOf(value), metric.unit(), Instant.EPOCH, "label"));
         }
         String cluster = profile.cluster();
-        NodeReport node = new NodeReport(
-                "n1",
-                true,
-                true,
-                true,
-                profile.capacity().allocatable(),
-                profile.capacity().requested(),
-                Map.of(),
-                readings);
+        NodeReport node = NodeReport.builder("n1")
+                .allocatable(profile.capacity().allocatable())
+                .requested(profile.capacity().requested())
+                .readings(readings)
+                .build();
         beat(cluster);
         beating.add(cluster);
         send(Topics.reports(cluster), "node/n1", Json.bytes(Report.of("test", next(cluster), node)));
@@ -150,7 +146,7 @@ final class Streams implements AutoCloseable {
     }
 
     private void beat(String cluster) {
-        Report report = Report.of("test", next(cluster), new Heartbeat(200, true, false));
+        Report report = Report.of("test", next(cluster), Heartbeat.builder(200).build());
         send(Topics.reports(cluster), Report.HEARTBEAT_KEY, Json.bytes(report));
     }
 

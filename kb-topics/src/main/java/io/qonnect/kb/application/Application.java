@@ -14,6 +14,8 @@ public record Application(AppKey key, ApplicationSpec spec) {
      * the application's record in the topic {@code specs}.
      */
     public Wish wish(long generation) {
-        return new Wish(key, generation, ApplicationSpecHasher.of(spec), false, spec);
+        return Wish.builder(key, generation, ApplicationSpecHasher.of(spec))
+                .spec(spec)
+                .build();
     }
 }

@@ -64,53 +64,6 @@ public record ApplicationSpec(
         claims = claims == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(claims));
     }
 
-    /** Creates a specification as a document states it, before Intake has judged its calls. */
-    public ApplicationSpec(
-            List<ComponentSpec> components,
-            QosSpec qos,
-            int tolerationSeconds,
-            Fencing fencing,
-            double minImprovementPercent,
-            long cooldownSeconds,
-            @Nullable FormatConversion converted,
-            Map<String, ClaimPolicy> claims,
-            boolean followsUse) {
-        this(
-                components,
-                qos,
-                tolerationSeconds,
-                fencing,
-                minImprovementPercent,
-                cooldownSeconds,
-                converted,
-                claims,
-                followsUse,
-                List.of(),
-                Map.of(),
-                null);
-    }
-
-    /** Creates a specification that says nothing of claims. */
-    public ApplicationSpec(
-            List<ComponentSpec> components,
-            QosSpec qos,
-            int tolerationSeconds,
-            Fencing fencing,
-            double minImprovementPercent,
-            long cooldownSeconds,
-            @Nullable FormatConversion converted) {
-        this(
-                components,
-                qos,
-                tolerationSeconds,
-                fencing,
-                minImprovementPercent,
-                cooldownSeconds,
-                converted,
-                Map.of(),
-                true);
-    }
-
     /** Returns a copy with other values for {@link #claims} and {@link #followsUse}. */
     public ApplicationSpec withClaims(Map<String, ClaimPolicy> policies, boolean byUse) {
         return new ApplicationSpecBuilder()

@@ -20,7 +20,7 @@ public record ClusterAffinity(
         Map<String, String> matchLabels,
         List<String> exclude,
         @Nullable List<String> writtenNames) {
-    public static final ClusterAffinity ANY = new ClusterAffinity(List.of(), Map.of(), List.of());
+    public static final ClusterAffinity ANY = of(List.of(), Map.of(), List.of());
 
     public ClusterAffinity {
         clusterNames = clusterNames == null ? List.of() : List.copyOf(clusterNames);
@@ -30,13 +30,13 @@ public record ClusterAffinity(
     }
 
     /** Creates an affinity as a user writes it. */
-    public ClusterAffinity(List<String> clusterNames, Map<String, String> matchLabels, List<String> exclude) {
-        this(clusterNames, matchLabels, exclude, null);
+    public static ClusterAffinity of(List<String> clusterNames, Map<String, String> matchLabels, List<String> exclude) {
+        return new ClusterAffinity(clusterNames, matchLabels, exclude, null);
     }
 
     /** Returns the affinity without the limit of a tenant. */
     public ClusterAffinity asWritten() {
-        return writtenNames == null ? this : new ClusterAffinity(writtenNames, matchLabels, exclude);
+        return writtenNames == null ? this : of(writtenNames, matchLabels, exclude);
     }
 
     /** Returns a copy that allows only these clusters, and remembers the names that the user wrote. */

@@ -75,66 +75,21 @@ public record ComponentSpec(
         ignoreDifferences = ignoreDifferences == null ? List.of() : List.copyOf(ignoreDifferences);
     }
 
-    /** Creates a component without shared objects, calls outside its application, entry settings or service level. */
-    public ComponentSpec(
-            String name,
-            List<Tier> tiers,
-            int replicas,
-            Resources request,
-            @Nullable Resources largestPod,
-            @Nullable Resources requestOnce,
-            ClusterAffinity affinity,
-            List<Dependency> connectivity,
-            List<JsonNode> manifests,
-            @Nullable Integer startDeadlineSeconds,
-            boolean adopt) {
-        this(
-                name,
-                tiers,
-                replicas,
-                request,
-                largestPod,
-                requestOnce,
-                affinity,
-                connectivity,
-                manifests,
-                startDeadlineSeconds,
-                adopt,
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                null,
-                List.of(),
-                null,
-                null,
-                null);
-    }
-
-    /** Creates a component that has no start deadline and takes over no existing objects. */
-    public ComponentSpec(
-            String name,
-            List<Tier> tiers,
-            int replicas,
-            Resources request,
-            @Nullable Resources largestPod,
-            @Nullable Resources requestOnce,
-            ClusterAffinity affinity,
-            List<Dependency> connectivity,
-            List<JsonNode> manifests) {
-        this(name, tiers, replicas, request, largestPod, requestOnce, affinity, connectivity, manifests, null, false);
-    }
-
-    /** Creates a component with one pod per replica. */
-    public ComponentSpec(
-            String name,
-            List<Tier> tiers,
-            int replicas,
-            Resources request,
-            ClusterAffinity affinity,
-            List<Dependency> connectivity,
-            List<JsonNode> manifests) {
-        this(name, tiers, replicas, request, null, null, affinity, connectivity, manifests);
+    /** Returns a builder for a component without objects that may run anywhere. */
+    public static ComponentSpecBuilder builder(String name, int replicas, Resources request) {
+        return new ComponentSpecBuilder()
+                .name(name)
+                .replicas(replicas)
+                .request(request)
+                .tiers(List.of())
+                .affinity(ClusterAffinity.ANY)
+                .connectivity(List.of())
+                .manifests(List.of())
+                .adopt(false)
+                .shared(List.of())
+                .foreignServices(List.of())
+                .addresses(List.of())
+                .ignoreDifferences(List.of());
     }
 
     /** Returns a copy with another start deadline; null = none. */

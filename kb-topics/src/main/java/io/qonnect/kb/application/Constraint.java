@@ -24,15 +24,6 @@ public record Constraint(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean preferred,
         @Nullable String unit) {
 
-    /** Creates a constraint in the usual unit of a built-in metric. */
-    public Constraint(String metric, Op op, double value, String text, boolean preferred) {
-        this(metric, op, value, text, preferred, null);
-    }
-    /** Creates a constraint that clusters must meet, as opposed to a preferred one. */
-    public Constraint(String metric, Op op, double value, String text) {
-        this(metric, op, value, text, false);
-    }
-
     /** Comparison of a cluster's metric value (left) with the limit (right). */
     public enum Op {
         lt,

@@ -21,15 +21,6 @@ public record Dependency(
         int port,
         @Nullable Limit maxLatency,
         @Nullable StatedTraffic traffic) {
-    /** Creates a connection that states no traffic. */
-    public Dependency(String target, String service, int port, @Nullable Limit maxLatency) {
-        this(target, service, port, maxLatency, null);
-    }
-
-    /** Creates a connection without a latency limit. */
-    public Dependency(String target, String service, int port) {
-        this(target, service, port, null);
-    }
 
     /**
      * The longest round trip that a connection may have. An unknown round trip violates the limit.

@@ -23,18 +23,12 @@ public final class EntrySplitter {
      */
     public static List<ComponentSpec> of(ComponentSpec whole, EntrySpec entry, ClusterAffinity affinity) {
         List<JsonNode> taken = entryPointObjects(whole.manifests());
-        ComponentSpec split = new ComponentSpec(
-                EntrySpec.nameFor(whole.name()),
-                List.of(),
-                1,
-                Resources.ZERO,
-                null,
-                null,
-                affinity,
-                List.of(),
-                whole.manifests().stream().filter(taken::contains).toList(),
-                whole.startDeadlineSeconds(),
-                whole.adopt());
+        ComponentSpec split = ComponentSpec.builder(EntrySpec.nameFor(whole.name()), 1, Resources.ZERO)
+                .affinity(affinity)
+                .manifests(whole.manifests().stream().filter(taken::contains).toList())
+                .startDeadlineSeconds(whole.startDeadlineSeconds())
+                .adopt(whole.adopt())
+                .build();
         List<JsonNode> rest = whole.manifests().stream()
                 .filter(Predicate.not(taken::contains))
                 .toList();

@@ -15,10 +15,6 @@ public record FormatConversion(
         List<String> notes,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped) {
 
-    public FormatConversion(String from, List<String> notes) {
-        this(from, notes, List.of());
-    }
-
     public FormatConversion {
         notes = List.copyOf(notes);
         skipped = skipped == null ? List.of() : List.copyOf(skipped);

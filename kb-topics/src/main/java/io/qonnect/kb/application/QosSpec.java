@@ -31,14 +31,6 @@ public record QosSpec(
         moreIsBetter = moreIsBetter == null ? List.of() : List.copyOf(moreIsBetter);
     }
 
-    public QosSpec(
-            Map<Objective, Double> weights,
-            RankingAlgorithm algorithm,
-            List<Constraint> constraints,
-            UnknownValuePolicy whenUnknown) {
-        this(weights, algorithm, constraints, whenUnknown, List.of());
-    }
-
     public double weight(Objective objective) {
         return weights.getOrDefault(objective, 0.0);
     }

@@ -44,20 +44,15 @@ public record Wish(
         @Nullable InterruptedRollout interrupted)
         implements WithWish {
 
-    /** Creates a wish without author and time. */
-    public Wish(
-            AppKey application,
-            long generation,
-            String hash,
-            boolean deleted,
-            @Nullable ApplicationSpec spec,
-            boolean orphan) {
-        this(application, generation, hash, deleted, spec, orphan, null, null, null, null, List.of(), null);
-    }
-
-    /** Creates a wish, or a deletion that removes the application's Kubernetes objects. */
-    public Wish(AppKey application, long generation, String hash, boolean deleted, @Nullable ApplicationSpec spec) {
-        this(application, generation, hash, deleted, spec, false);
+    /** Returns a builder in which all other fields are empty, 0 or false. */
+    public static WishBuilder builder(AppKey application, long generation, String hash) {
+        return new WishBuilder()
+                .application(application)
+                .generation(generation)
+                .hash(hash)
+                .deleted(false)
+                .orphan(false)
+                .withinQuota(List.of());
     }
 
     public Wish {

@@ -18,12 +18,7 @@ public record Capacity(
         Resources requested,
         Resources largestNodeFree,
         @Nullable ElasticCapacity growth) {
-    public static final Capacity NONE = new Capacity(0, Resources.ZERO, Resources.ZERO, Resources.ZERO);
-
-    /** Creates the capacity of a cluster that does not scale. */
-    public Capacity(int nodes, Resources allocatable, Resources requested, Resources largestNodeFree) {
-        this(nodes, allocatable, requested, largestNodeFree, null);
-    }
+    public static final Capacity NONE = new Capacity(0, Resources.ZERO, Resources.ZERO, Resources.ZERO, null);
 
     /** Returns the free capacity of the existing nodes. */
     public Resources free() {

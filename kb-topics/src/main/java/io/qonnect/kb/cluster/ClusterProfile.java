@@ -70,38 +70,16 @@ public record ClusterProfile(
                 : untrustedLabels.stream().sorted().toList();
     }
 
-    /** Creates the profile of a cluster whose nodes are all alike. */
-    public ClusterProfile(
-            String cluster,
-            boolean registered,
-            Tier tier,
-            @Nullable String region,
-            @Nullable String gatewayAddress,
-            Map<String, String> labels,
-            boolean cordoned,
-            boolean ready,
-            @Nullable String notReadyReason,
-            Map<String, Fact> facts,
-            Capacity capacity,
-            String incarnation,
-            long sequence) {
-        this(
-                cluster,
-                registered,
-                tier,
-                region,
-                gatewayAddress,
-                labels,
-                cordoned,
-                ready,
-                notReadyReason,
-                facts,
-                capacity,
-                incarnation,
-                sequence,
-                List.of(),
-                List.of(),
-                false);
+    /** Returns a builder in which the optional fields are empty or false. */
+    public static ClusterProfileBuilder builder(String cluster) {
+        return new ClusterProfileBuilder()
+                .cluster(cluster)
+                .labels(Map.of())
+                .cordoned(false)
+                .facts(Map.of())
+                .pools(List.of())
+                .untrustedLabels(List.of())
+                .onlyNamedSecrets(false);
     }
 
     @JsonCreator

@@ -92,34 +92,19 @@ public record ClusterRegistration(
         return fields;
     }
 
-    /** Creates a registration of a cluster that does not scale. */
-    public ClusterRegistration(
-            String name,
-            Tier tier,
-            @Nullable String region,
-            @Nullable String gatewayAddress,
-            Map<String, String> labels,
-            Map<String, String> facts,
-            boolean cordoned,
-            boolean draining,
-            boolean forgotten,
-            Map<String, JsonNode> extra) {
-        this(
-                name,
-                tier,
-                region,
-                gatewayAddress,
-                labels,
-                facts,
-                cordoned,
-                draining,
-                forgotten,
-                false,
-                null,
-                null,
-                false,
-                null,
-                extra);
+    /** Returns a builder in which all other fields are empty, 0 or false. */
+    public static ClusterRegistrationBuilder builder(String name, Tier tier) {
+        return new ClusterRegistrationBuilder()
+                .name(name)
+                .tier(tier)
+                .labels(Map.of())
+                .facts(Map.of())
+                .cordoned(false)
+                .draining(false)
+                .forgotten(false)
+                .forced(false)
+                .revoked(false)
+                .extra(Map.of());
     }
 
     /** Creates a registration without cordon or drain. */
@@ -130,8 +115,12 @@ public record ClusterRegistration(
             @Nullable String gatewayAddress,
             Map<String, String> labels,
             Map<String, String> facts) {
-        return new ClusterRegistration(
-                name, tier, region, gatewayAddress, labels, facts, false, false, false, Map.of());
+        return ClusterRegistration.builder(name, tier)
+                .region(region)
+                .gatewayAddress(gatewayAddress)
+                .labels(labels)
+                .facts(facts)
+                .build();
     }
 
     /** Whether the cluster takes no new components, for any reason. */

@@ -55,28 +55,9 @@ public record Fact(
         }
     }
 
-    /** Creates a metric value that has no recent or forecast values, and overrides no other value. */
-    public Fact(
-            @Nullable Double value,
-            String unit,
-            FactState state,
-            String source,
-            @Nullable Instant observedAt,
-            @Nullable String problem) {
-        this(value, unit, state, source, observedAt, problem, null, null);
-    }
-
-    /** Creates a metric value that is no estimate and states no {@link CarbonKind}. */
-    public Fact(
-            @Nullable Double value,
-            String unit,
-            FactState state,
-            String source,
-            @Nullable Instant observedAt,
-            @Nullable String problem,
-            @Nullable ValueTrend course,
-            @Nullable Fact hidden) {
-        this(value, unit, state, source, observedAt, problem, course, hidden, null, null);
+    /** Returns a builder in which all other fields are null. */
+    public static FactBuilder builder(@Nullable Double value, String unit, FactState state, String source) {
+        return new FactBuilder().value(value).unit(unit).state(state).source(source);
     }
 
     /**
@@ -134,7 +115,9 @@ public record Fact(
     }
 
     public static Fact unknown(String unit, String source, String problem) {
-        return new Fact(null, unit, FactState.Unknown, source, null, problem);
+        return Fact.builder(null, unit, FactState.Unknown, source)
+                .problem(problem)
+                .build();
     }
 
     /** Whether the value is derived from published figures. Every reading and declaration ranks above such a value. */

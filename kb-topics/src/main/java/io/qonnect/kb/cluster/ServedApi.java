@@ -41,20 +41,6 @@ public record ServedApi(
         kinds = Collections.unmodifiableMap(sorted);
     }
 
-    /** Creates an instance that does not say whether Camel K, KEDA or any Kamelets are installed. */
-    public ServedApi(String version, Map<String, List<String>> kinds) {
-        this(version, kinds, null, null);
-    }
-
-    /** Creates an instance for an agent that cannot move data. */
-    public ServedApi(
-            String version,
-            Map<String, List<String>> kinds,
-            @Nullable List<String> operators,
-            @Nullable List<String> kamelets) {
-        this(version, kinds, operators, kamelets, null);
-    }
-
     public ServedApi withData(DataSupport support) {
         return new ServedApi(version, kinds, operators, kamelets, support);
     }

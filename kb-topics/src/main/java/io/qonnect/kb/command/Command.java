@@ -82,87 +82,27 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostClaims)
         implements WithCommand {
 
-    /** Creates a command that is not paused, ignores no fields and takes nothing from other applications. */
-    public Command(
-            ComponentKey component,
-            Stamp stamp,
-            long generation,
-            Action action,
-            int replicas,
-            @Nullable ReportPosition lastReport,
-            List<JsonNode> objects,
-            boolean permanent,
-            boolean adopt,
-            List<JsonNode> shared,
-            List<String> keep,
-            List<BuiltImage> images) {
-        this(
-                component,
-                stamp,
-                generation,
-                action,
-                replicas,
-                lastReport,
-                objects,
-                permanent,
-                adopt,
-                shared,
-                keep,
-                images,
-                false,
-                List.of(),
-                Map.of(),
-                List.of(),
-                null,
-                Map.of(),
-                null,
-                List.of(),
-                List.of());
-    }
-
-    /** Creates a command whose lists {@code shared}, {@code keep} and {@code images} are empty. */
-    public Command(
-            ComponentKey component,
-            Stamp stamp,
-            long generation,
-            Action action,
-            int replicas,
-            @Nullable ReportPosition lastReport,
-            List<JsonNode> objects,
-            boolean permanent,
-            boolean adopt) {
-        this(
-                component,
-                stamp,
-                generation,
-                action,
-                replicas,
-                lastReport,
-                objects,
-                permanent,
-                adopt,
-                List.of(),
-                List.of(),
-                List.of());
-    }
-
-    /** Creates a command that takes over no existing objects. */
-    public Command(
-            ComponentKey component,
-            Stamp stamp,
-            long generation,
-            Action action,
-            int replicas,
-            @Nullable ReportPosition lastReport,
-            List<JsonNode> objects,
-            boolean permanent) {
-        this(component, stamp, generation, action, replicas, lastReport, objects, permanent, false);
-    }
-
-    /** Creates a command for a component that may run in two clusters at once. */
-    public Command(
-            ComponentKey component, Stamp stamp, long generation, Action action, int replicas, List<JsonNode> objects) {
-        this(component, stamp, generation, action, replicas, null, objects, false);
+    /** Returns a builder in which all other fields are empty, 0 or false. */
+    public static CommandBuilder builder(ComponentKey component, Stamp stamp, long generation, Action action) {
+        return new CommandBuilder()
+                .component(component)
+                .stamp(stamp)
+                .generation(generation)
+                .action(action)
+                .replicas(0)
+                .objects(List.of())
+                .permanent(false)
+                .adopt(false)
+                .shared(List.of())
+                .keep(List.of())
+                .images(List.of())
+                .paused(false)
+                .ignoreDifferences(List.of())
+                .takeOver(Map.of())
+                .skipped(List.of())
+                .providers(Map.of())
+                .dataObjects(List.of())
+                .lostClaims(List.of());
     }
 
     /**

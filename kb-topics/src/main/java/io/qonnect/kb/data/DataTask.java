@@ -86,16 +86,15 @@ public record DataTask(
         expired = expired == null ? List.of() : List.copyOf(expired);
     }
 
-    /** Creates a task whose stay is known, or the first of its component. */
-    public DataTask(
-            Kind kind,
-            long stay,
-            @Nullable String store,
-            @Nullable String transfer,
-            int round,
-            List<Snapshot> snapshots,
-            List<String> expired) {
-        this(kind, stay, store, transfer, round, snapshots, expired, 0, null);
+    /** Returns a builder in which all other fields are empty, 0 or false. */
+    public static DataTaskBuilder builder(Kind kind, long stay) {
+        return new DataTaskBuilder()
+                .kind(kind)
+                .stay(stay)
+                .round(0)
+                .snapshots(List.of())
+                .expired(List.of())
+                .stayElsewhere(0);
     }
 
     /** Returns the task that lets a component start on what its home has, in a stay above that of any other cluster. */
@@ -104,12 +103,12 @@ public record DataTask(
     }
 
     public static DataTask keep(long stay, String store, List<String> expired) {
-        return new DataTask(Kind.Keep, stay, store, null, 0, List.of(), expired);
+        return DataTask.builder(Kind.Keep, stay).store(store).expired(expired).build();
     }
 
     /** Returns a task that ends a cluster's part in a move: {@link Kind#Release} or {@link Kind#Discard}. */
     public static DataTask cleanUp(Kind kind) {
-        return new DataTask(kind, 0, null, null, 0, List.of(), List.of());
+        return DataTask.builder(kind, 0).build();
     }
 
     /** Whether the task belongs to a move that {@link Transfer#goesBack goes back}. */

@@ -33,23 +33,6 @@ public record ClusterChoice(
         why = List.copyOf(why);
     }
 
-    /** Creates a choice for a component that has not run to completion, made without regard to round-trip times. */
-    public ClusterChoice(String component, String cluster, @Nullable String previous, double total, List<String> why) {
-        this(component, cluster, previous, total, why, null, false);
-    }
-
-    /** Creates a choice for the first slot of a component. */
-    public ClusterChoice(
-            String component,
-            String cluster,
-            @Nullable String previous,
-            double total,
-            List<String> why,
-            @Nullable String done,
-            boolean byDistance) {
-        this(component, cluster, previous, total, why, done, byDistance, null);
-    }
-
     /**
      * Returns a copy that records that all Jobs of the component have completed, so that they are not run again.
      * {@code manifests} identifies the version of the manifests that completed; null = the component still has to run.

@@ -32,11 +32,6 @@ public record CopyObjects(
         inherited = inherited == null ? List.of() : inherited.stream().sorted().toList();
     }
 
-    /** Creates the record for a component that has taken over no objects from another component. */
-    public CopyObjects(String component, String cluster, List<String> listed, List<String> held, boolean orphaned) {
-        this(component, cluster, listed, held, List.of(), orphaned);
-    }
-
     /**
      * Returns this record with {@link #listed} and {@link #held} replaced, and {@link #orphaned} cleared.
      * {@code moreInherited} adds to the objects taken over from other components. Of those, only the ones in
@@ -53,7 +48,7 @@ public record CopyObjects(
      * Returns an empty record, for decisions of earlier QONNECT releases, which did not record a component's objects.
      */
     public static CopyObjects unknown(String component, String cluster) {
-        return new CopyObjects(component, cluster, List.of(), List.of(), false);
+        return new CopyObjects(component, cluster, List.of(), List.of(), List.of(), false);
     }
 
     /**

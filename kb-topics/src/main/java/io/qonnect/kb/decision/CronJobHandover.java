@@ -43,9 +43,4 @@ public record CronJobHandover(
         lastRuns = lastRuns == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(lastRuns));
         byHand = byHand == null ? List.of() : List.copyOf(new TreeSet<>(byHand));
     }
-
-    /** Creates a hand-over of CronJobs that nobody has suspended by hand. */
-    public CronJobHandover(List<String> suspended, Map<String, Instant> lastRuns, @Nullable Stamp amends) {
-        this(suspended, lastRuns, amends, List.of());
-    }
 }

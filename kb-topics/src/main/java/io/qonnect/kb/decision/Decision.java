@@ -332,7 +332,7 @@ public record Decision(
 
     /** Returns the last move of a slot, as {@link #lastMove(String)} does for the first one. */
     public LastMove lastMove(Slot slot) {
-        return moves.getOrDefault(slot.key(), new LastMove(at, null, false));
+        return moves.getOrDefault(slot.key(), new LastMove(at, null, false, null));
     }
 
     /** Returns the newest of the last moves of a component's slots, or what {@link #lastMove(String)} assumes. */

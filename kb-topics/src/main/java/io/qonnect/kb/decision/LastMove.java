@@ -17,10 +17,4 @@ public record LastMove(
         Instant at,
         @Nullable Long seconds,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean measuring,
-        @Nullable MoveCause cause) {
-
-    /** Creates a record without a cause. */
-    public LastMove(Instant at, @Nullable Long seconds, boolean measuring) {
-        this(at, seconds, measuring, null);
-    }
-}
+        @Nullable MoveCause cause) {}

@@ -101,23 +101,18 @@ public record PendingComponent(
     }
 
     /** Creates a record whose message has this version's wording. */
-    public PendingComponent(String component, Map<String, Integer> reasons, String message) {
-        this(component, reasons, message, WORDING);
-    }
-
-    /** Creates a record for the first slot of a component. */
-    public PendingComponent(String component, Map<String, Integer> reasons, String message, int wording) {
-        this(component, reasons, message, wording, null);
+    public static PendingComponent of(String component, Map<String, Integer> reasons, String message) {
+        return new PendingComponent(component, reasons, message, WORDING, null);
     }
 
     /** Creates a record whose message has this version's wording. */
-    public PendingComponent(Slot slot, Map<String, Integer> reasons, String message) {
-        this(slot.component(), reasons, message, WORDING, slot.id());
+    public static PendingComponent of(Slot slot, Map<String, Integer> reasons, String message) {
+        return new PendingComponent(slot.component(), reasons, message, WORDING, slot.id());
     }
 
     /** Returns the record of a slot that waits for {@link #SPREAD_AWAITED}. */
     public static PendingComponent spreadAwaited(Slot slot) {
-        return new PendingComponent(
+        return of(
                 slot,
                 Map.of(SPREAD_AWAITED, 1),
                 slot.component()

@@ -39,22 +39,8 @@ public record Event(
      */
     public record Unchanged(long offset, long generation) {}
 
-    /** Creates an event that answers no record. */
-    public Event(
-            Instant at,
-            Severity severity,
-            String reason,
-            String source,
-            @Nullable String application,
-            @Nullable String component,
-            @Nullable String cluster,
-            String message,
-            @Nullable String author) {
-        this(at, severity, reason, source, application, component, cluster, message, author, null);
-    }
-
     /** Creates an event without an author. */
-    public Event(
+    public static Event of(
             Instant at,
             Severity severity,
             String reason,
@@ -63,7 +49,7 @@ public record Event(
             @Nullable String component,
             @Nullable String cluster,
             String message) {
-        this(at, severity, reason, source, application, component, cluster, message, null);
+        return new Event(at, severity, reason, source, application, component, cluster, message, null, null);
     }
     /** Whether somebody may have to act. */
     public enum Severity {

@@ -42,23 +42,7 @@ public record HistoryRecord(
             double seconds,
             String reason,
             @Nullable MoveCause cause,
-            @Nullable String slot) {
-        /** Creates a move of a component's first slot. */
-        public Move(
-                ComponentKey component,
-                String from,
-                String to,
-                double seconds,
-                String reason,
-                @Nullable MoveCause cause) {
-            this(component, from, to, seconds, reason, cause, null);
-        }
-
-        /** Creates a move whose cause is not known. */
-        public Move(ComponentKey component, String from, String to, double seconds, String reason) {
-            this(component, from, to, seconds, reason, null);
-        }
-    }
+            @Nullable String slot) {}
 
     /**
      * What an application consumed in one period.
@@ -94,16 +78,6 @@ public record HistoryRecord(
             baselineTraffic = TrafficUse.NONE.equals(baselineTraffic) ? null : baselineTraffic;
             fixed = fixed == null ? List.of() : List.copyOf(fixed);
             notes = UsageNotes.NONE.equals(notes) ? null : notes;
-        }
-
-        /** Creates a total that compares only with the first cluster, as earlier releases do. */
-        public Total(
-                AppKey application,
-                double seconds,
-                EstimatedConsumption used,
-                @Nullable EstimatedConsumption baseline,
-                Map<String, Set<String>> unknown) {
-            this(application, seconds, used, baseline, unknown, Map.of(), null, null, List.of(), null);
         }
     }
 }

@@ -33,7 +33,7 @@ public record UsageNotes(
         Set<String> passedOver,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean spread) {
     public static final UsageNotes NONE =
-            new UsageNotes(Map.of(), Map.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
+            new UsageNotes(Map.of(), Map.of(), Set.of(), Set.of(), Set.of(), Set.of(), Set.of(), false);
 
     public UsageNotes {
         estimated = estimated == null ? Map.of() : union(Map.of(), estimated);
@@ -45,21 +45,9 @@ public record UsageNotes(
         passedOver = sorted(passedOver);
     }
 
-    /** Creates the notes of applications without spread components. */
-    public UsageNotes(
-            Map<String, Set<String>> estimated,
-            Map<String, Set<String>> stale,
-            Set<String> leftElastic,
-            Set<String> leftInelastic,
-            Set<String> fixedEstimated,
-            Set<String> fixedIncomplete,
-            Set<String> passedOver) {
-        this(estimated, stale, leftElastic, leftInelastic, fixedEstimated, fixedIncomplete, passedOver, false);
-    }
-
     /** Returns notes that only tell what the comparison with fixed clusters leaves out. */
     public static UsageNotes ofFixedClusters(Set<String> incomplete, Set<String> passedOver) {
-        return new UsageNotes(Map.of(), Map.of(), Set.of(), Set.of(), Set.of(), incomplete, passedOver);
+        return new UsageNotes(Map.of(), Map.of(), Set.of(), Set.of(), Set.of(), incomplete, passedOver, false);
     }
 
     public UsageNotes plus(UsageNotes other) {

@@ -24,19 +24,11 @@ public record Connectivity(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> distances,
         @Nullable LoadBalancerSettings loadBalancer) {
     /** The connectivity of a cluster that declares none. */
-    public static final Connectivity NONE = new Connectivity(null, null, null, Map.of());
+    public static final Connectivity NONE = new Connectivity(null, null, null, Map.of(), null);
 
     public Connectivity {
         distances = distances == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(distances));
         loadBalancer = LoadBalancerSettings.NONE.equals(loadBalancer) ? null : loadBalancer;
-    }
-
-    public Connectivity(
-            @Nullable ConnectivityDriverType driver,
-            @Nullable String network,
-            @Nullable ServiceExposureMode expose,
-            Map<String, String> distances) {
-        this(driver, network, expose, distances, null);
     }
 
     public LoadBalancerSettings loadBalancerOrNone() {

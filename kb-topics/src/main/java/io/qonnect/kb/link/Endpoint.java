@@ -31,12 +31,8 @@ public record Endpoint(
         labels = sorted(labels);
     }
 
-    public Endpoint(String address, Map<String, Integer> ports, @Nullable String hostname, @Nullable String identity) {
-        this(address, ports, hostname, identity, Map.of(), Map.of());
-    }
-
-    public Endpoint(String address, Map<String, Integer> ports) {
-        this(address, ports, null, null);
+    public static Endpoint of(String address, Map<String, Integer> ports) {
+        return new Endpoint(address, ports, null, null, Map.of(), Map.of());
     }
 
     private static <T> Map<String, T> sorted(@Nullable Map<String, T> map) {

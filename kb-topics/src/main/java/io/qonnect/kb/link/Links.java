@@ -52,20 +52,9 @@ public record Links(
         runnersUp = runnersUp == null ? List.of() : List.copyOf(runnersUp);
     }
 
-    /** Creates a record without runners-up. */
-    public Links(
-            AppKey application, Stamp stamp, List<ServiceRoute> routes, List<JsonNode> objects, List<AppKey> guests) {
-        this(application, stamp, routes, objects, guests, List.of());
-    }
-
-    /** Creates the record for a cluster from which no other application calls this application's Services. */
-    public Links(AppKey application, Stamp stamp, List<ServiceRoute> routes, List<JsonNode> objects) {
-        this(application, stamp, routes, objects, List.of());
-    }
-
     /** Returns the empty value, for an application that needs no routing between clusters. */
     public static Links none(AppKey application) {
-        return new Links(application, Stamp.NONE, List.of(), List.of());
+        return new Links(application, Stamp.NONE, List.of(), List.of(), List.of(), List.of());
     }
 
     public Links withStamp(Stamp other) {

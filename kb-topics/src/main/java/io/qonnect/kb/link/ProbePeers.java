@@ -19,10 +19,6 @@ public record ProbePeers(
         peers = peers == null ? List.of() : List.copyOf(peers);
     }
 
-    public ProbePeers(List<Peer> peers) {
-        this(peers, false);
-    }
-
     /**
      * The probe port of another agent, reached by the same route as the calls of applications.
      *
@@ -36,9 +32,6 @@ public record ProbePeers(
             String address,
             int port,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean gateway) {
-        public Peer(String cluster, String way, String address, int port) {
-            this(cluster, way, address, port, false);
-        }
 
         /**
          * Returns the probe target for a {@code host:port} that an application calls, such as its broker. The field

@@ -20,7 +20,7 @@ public record ServiceEndpoints(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> closed,
         @Nullable List<String> importedFrom,
         @Nullable String exportRefusal) {
-    public static final ServiceEndpoints NONE = new ServiceEndpoints(List.of(), List.of());
+    public static final ServiceEndpoints NONE = of(List.of(), List.of());
 
     public ServiceEndpoints {
         pods = pods == null ? List.of() : List.copyOf(pods);
@@ -29,8 +29,8 @@ public record ServiceEndpoints(
         importedFrom = importedFrom == null ? null : List.copyOf(importedFrom);
     }
 
-    public ServiceEndpoints(List<Endpoint> pods, List<Endpoint> exposed) {
-        this(pods, exposed, List.of(), null, null);
+    public static ServiceEndpoints of(List<Endpoint> pods, List<Endpoint> exposed) {
+        return new ServiceEndpoints(pods, exposed, List.of(), null, null);
     }
 
     public ServiceEndpoints withClosed(List<String> addresses) {

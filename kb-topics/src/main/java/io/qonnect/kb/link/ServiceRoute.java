@@ -24,14 +24,4 @@ public record ServiceRoute(
         @Nullable String insteadOf) {
     /** The network path ({@code way}) of calls that stay in the caller's own cluster. */
     public static final String LOCAL = "same cluster";
-
-    /** Creates a route with endpoints for callers of the same application. */
-    public ServiceRoute(String service, String component, String cluster, String way) {
-        this(service, component, cluster, way, false, false);
-    }
-
-    /** Creates a planned route. */
-    public ServiceRoute(String service, String component, String cluster, String way, boolean empty, boolean foreign) {
-        this(service, component, cluster, way, empty, foreign, null);
-    }
 }

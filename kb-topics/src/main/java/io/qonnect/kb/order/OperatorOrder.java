@@ -24,11 +24,6 @@ public record OperatorOrder(
         Instant at,
         @Nullable String namespace) {
 
-    /** Creates an order that names no namespace. */
-    public OperatorOrder(Kind kind, @Nullable AppKey application, @Nullable Stamp seen, Instant at) {
-        this(kind, application, seen, at, null);
-    }
-
     /** Kinds of orders. */
     public enum Kind {
         /**

@@ -48,18 +48,6 @@ public record Placement(
         traffic = traffic == null ? List.of() : List.copyOf(traffic);
     }
 
-    /** Creates a record that says nothing about the last move or the traffic of the component. */
-    public Placement(
-            ComponentKey component,
-            Stamp stamp,
-            long generation,
-            boolean deleted,
-            List<PlacedCopy> copies,
-            @Nullable String pending,
-            Instant at) {
-        this(component, stamp, generation, deleted, copies, pending, at, null, null, List.of(), null, null);
-    }
-
     /**
      * The component's deployment in one cluster.
      *
@@ -80,22 +68,5 @@ public record Placement(
             int replicas,
             String reason,
             @Nullable String slot,
-            @Nullable Resources scaled) {
-        /** Creates a copy in the first slot. */
-        public PlacedCopy(String cluster, CopyState state, Stamp stamp, long generation, int replicas, String reason) {
-            this(cluster, state, stamp, generation, replicas, reason, null);
-        }
-
-        /** Creates a copy that runs the pods of its manifests. */
-        public PlacedCopy(
-                String cluster,
-                CopyState state,
-                Stamp stamp,
-                long generation,
-                int replicas,
-                String reason,
-                @Nullable String slot) {
-            this(cluster, state, stamp, generation, replicas, reason, slot, null);
-        }
-    }
+            @Nullable Resources scaled) {}
 }

@@ -28,8 +28,14 @@ public record Problem(
         String allowed,
         String fix,
         @Nullable String file) implements WithProblem {
-    public Problem(String code, String path, int line, int column, String found, String allowed, String fix) {
-        this(code, path, line, column, found, allowed, fix, null);
+    /** Creates a problem that has no place in its input. */
+    public static Problem ofDocument(String code, String found, String allowed, String fix) {
+        return new Problem(code, "", 0, 0, found, allowed, fix, null);
+    }
+
+    /** Creates a problem that has a path, but no line. */
+    public static Problem atPath(String code, String path, String found, String allowed, String fix) {
+        return new Problem(code, path, 0, 0, found, allowed, fix, null);
     }
 
     /** Whether another problem has the same code and location, regardless of its wording. */

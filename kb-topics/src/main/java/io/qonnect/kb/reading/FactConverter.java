@@ -22,7 +22,8 @@ public final class FactConverter {
     public static Fact declared(String metric, String text) {
         ParsedQuantity<Amount> parsed = LenientMetricValueParser.parse(metric, text);
         return parsed.value()
-                .map(amount -> new Fact(amount.value(), amount.unit(), FactState.Fresh, DECLARED, null, null))
+                .map(amount -> Fact.builder(amount.value(), amount.unit(), FactState.Fresh, DECLARED)
+                        .build())
                 .orElseGet(() -> Fact.unknown(
                         Metric.byId(metric).map(Metric::unit).orElse(""),
                         DECLARED,

@@ -42,18 +42,6 @@ public record Reading(
         intervals = List.copyOf(intervals);
     }
 
-    /** Creates a reading that states no {@link CarbonKind}. */
-    public Reading(
-            ReadingSubject subject,
-            String metric,
-            String unit,
-            String source,
-            List<Interval> intervals,
-            boolean measured,
-            @Nullable String problem) {
-        this(subject, metric, unit, source, intervals, measured, problem, null);
-    }
-
     /**
      * Whether the producer retracts its earlier values of this metric for the subject. A record with
      * {@code withdrawn: true} does so, and is the only kind that has neither values nor a problem.

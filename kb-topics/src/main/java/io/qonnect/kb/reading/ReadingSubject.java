@@ -28,15 +28,9 @@ public record ReadingSubject(
         nodes = nodes == null ? null : Collections.unmodifiableMap(new TreeMap<>(nodes));
     }
 
-    /** Creates a subject that is not limited to some nodes. */
-    public ReadingSubject(
-            @Nullable String cluster, @Nullable Map<String, String> selector, @Nullable ComponentKey component) {
-        this(cluster, selector, component, null);
-    }
-
     /** Returns this subject without its limit to some nodes. */
     public ReadingSubject withAllNodes() {
-        return new ReadingSubject(cluster, selector, component);
+        return new ReadingSubject(cluster, selector, component, null);
     }
 
     /** Whether the published values apply to the cluster, and to at least one of its nodes if they name {@link #nodes}. */
@@ -45,7 +39,7 @@ public record ReadingSubject(
     }
 
     public static ReadingSubject cluster(String name) {
-        return new ReadingSubject(name, null, null);
+        return new ReadingSubject(name, null, null, null);
     }
 
     /** Whether the published values apply to the given cluster, by its name or by its labels. */

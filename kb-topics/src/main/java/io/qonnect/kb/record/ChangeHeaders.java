@@ -56,7 +56,7 @@ public record ChangeHeaders(
     public static final String LEAVING = "ce_leaving";
     public static final String RESTORED_TO = "ce_restoredto";
     public static final String NEED_CONSENT = "ce_needconsent";
-    public static final ChangeHeaders NONE = new ChangeHeaders(null, null);
+    public static final ChangeHeaders NONE = ChangeHeaders.builder().build();
 
     public ChangeHeaders {
         author = AuthorNameSanitizer.of(author);
@@ -64,14 +64,14 @@ public record ChangeHeaders(
         needConsent = List.copyOf(needConsent);
     }
 
-    /** Creates headers that claim no ownership of the application. */
-    public ChangeHeaders(@Nullable String author, @Nullable ExpectedGeneration expected) {
-        this(author, expected, null, false, Offers.NONE, null, List.of());
+    /** Returns a builder in which no header is set. */
+    public static ChangeHeadersBuilder builder() {
+        return new ChangeHeadersBuilder().takeOver(false).offers(Offers.NONE).needConsent(List.of());
     }
 
     /** Returns headers that name the author of a change and expect no particular version of the application. */
     public static ChangeHeaders by(@Nullable String author) {
-        return new ChangeHeaders(author, null);
+        return ChangeHeaders.builder().author(author).build();
     }
 
     /**

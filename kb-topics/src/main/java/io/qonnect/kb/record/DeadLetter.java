@@ -38,20 +38,6 @@ public record DeadLetter(
         problems = List.copyOf(problems);
     }
 
-    /** Creates a dead letter that names no application and no field. */
-    public DeadLetter(
-            String topic,
-            int partition,
-            long offset,
-            String code,
-            List<String> problems,
-            @Nullable String key,
-            long length,
-            String sha256,
-            String value) {
-        this(topic, partition, offset, code, problems, key, length, sha256, value, null, null);
-    }
-
     /** Returns this dead letter with the application and the field that it is about. */
     public DeadLetter about(@Nullable String application, @Nullable String field) {
         return new DeadLetter(topic, partition, offset, code, problems, key, length, sha256, value, application, field);

@@ -37,13 +37,7 @@ public record BatchJobStatus(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspended,
             @Nullable Instant lastRun,
             @Nullable Instant created,
-            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspendedByHand) {
-
-        /** Creates a schedule that nobody has suspended by hand. */
-        public Schedule(String name, boolean suspended, @Nullable Instant lastRun, @Nullable Instant created) {
-            this(name, suspended, lastRun, created, false);
-        }
-    }
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean suspendedByHand) {}
 
     /**
      * An unfinished Job.

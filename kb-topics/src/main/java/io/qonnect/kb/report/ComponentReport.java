@@ -129,45 +129,28 @@ public record ComponentReport(
         providers = providers == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(providers));
     }
 
-    /** Creates a report without the optional fields, for a component that has not completed. */
-    public ComponentReport(
-            ComponentKey component,
-            Stamp stamp,
-            long generation,
-            CopyCondition condition,
-            boolean podsScheduled,
-            int readyReplicas,
-            int wantedReplicas,
-            @Nullable String reason,
-            @Nullable String message) {
-        this(
-                component,
-                stamp,
-                generation,
-                condition,
-                podsScheduled,
-                readyReplicas,
-                wantedReplicas,
-                reason,
-                message,
-                false,
-                null,
-                false,
-                null,
-                Map.of(),
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                null,
-                null,
-                null,
-                null,
-                Map.of(),
-                null,
-                false,
-                Map.of());
+    /** Returns a builder in which all other fields are empty, 0 or false. */
+    public static ComponentReportBuilder builder(
+            ComponentKey component, Stamp stamp, long generation, CopyCondition condition) {
+        return new ComponentReportBuilder()
+                .component(component)
+                .stamp(stamp)
+                .generation(generation)
+                .condition(condition)
+                .podsScheduled(false)
+                .readyReplicas(0)
+                .wantedReplicas(0)
+                .completed(false)
+                .deadlinePaused(false)
+                .entries(Map.of())
+                .idle(false)
+                .images(List.of())
+                .claims(List.of())
+                .notes(List.of())
+                .actions(List.of())
+                .providers(Map.of())
+                .paused(false)
+                .boundClaims(Map.of());
     }
 
     /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */

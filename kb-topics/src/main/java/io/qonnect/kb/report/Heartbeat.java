@@ -1,9 +1,11 @@
 package io.qonnect.kb.report;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.seal.PublicSealingKey;
 import java.time.Instant;
 import java.util.List;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param unansweredSince when the last heartbeat with an answering API server was made, by the agent's clock, because compaction removes that heartbeat; null = the API server answers, never did, or the agent is too old to say
  * @param publicKey the key for which commands to this agent are sealed; null = the agent cannot open any
  */
+@Value.Builder
+@RecordStyle
 public record Heartbeat(
         long intervalMillis,
         boolean apiServerReachable,
@@ -33,60 +37,15 @@ public record Heartbeat(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takesLinks,
         @Nullable String version,
         @Nullable Instant unansweredSince,
-        @Nullable PublicSealingKey publicKey) {
-    /** Creates a heartbeat of an agent without a key. */
-    public Heartbeat(
-            long intervalMillis,
-            boolean apiServerReachable,
-            boolean stopping,
-            @Nullable Long fenceMillis,
-            @Nullable List<String> missingKinds,
-            boolean takesLinks,
-            @Nullable String version,
-            @Nullable Instant unansweredSince) {
-        this(
-                intervalMillis,
-                apiServerReachable,
-                stopping,
-                fenceMillis,
-                missingKinds,
-                takesLinks,
-                version,
-                unansweredSince,
-                null);
-    }
+        @Nullable PublicSealingKey publicKey)
+        implements WithHeartbeat {
 
-    /** Creates a heartbeat that does not say since when the API server has not answered. */
-    public Heartbeat(
-            long intervalMillis,
-            boolean apiServerReachable,
-            boolean stopping,
-            @Nullable Long fenceMillis,
-            @Nullable List<String> missingKinds,
-            boolean takesLinks,
-            @Nullable String version) {
-        this(intervalMillis, apiServerReachable, stopping, fenceMillis, missingKinds, takesLinks, version, null);
-    }
-
-    /** Creates a heartbeat of an agent that does not support routing calls between clusters. */
-    public Heartbeat(
-            long intervalMillis,
-            boolean apiServerReachable,
-            boolean stopping,
-            @Nullable Long fenceMillis,
-            @Nullable List<String> missingKinds) {
-        this(intervalMillis, apiServerReachable, stopping, fenceMillis, missingKinds, false, null);
-    }
-
-    /** Creates a heartbeat that does not say which Kubernetes kinds the cluster's API server lacks. */
-    public Heartbeat(long intervalMillis, boolean apiServerReachable, boolean stopping, @Nullable Long fenceMillis) {
-        this(intervalMillis, apiServerReachable, stopping, fenceMillis, null);
-    }
-
-    /**
-     * Creates a heartbeat of a cluster without a watchdog, the process that stops components when the agent is silent.
-     */
-    public Heartbeat(long intervalMillis, boolean apiServerReachable, boolean stopping) {
-        this(intervalMillis, apiServerReachable, stopping, null);
+    /** Returns a builder for a running agent whose API server answers. */
+    public static HeartbeatBuilder builder(long intervalMillis) {
+        return new HeartbeatBuilder()
+                .intervalMillis(intervalMillis)
+                .apiServerReachable(true)
+                .stopping(false)
+                .takesLinks(false);
     }
 }

@@ -53,17 +53,18 @@ public record NodeReport(
         otherLabels = otherLabels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(otherLabels));
     }
 
-    /** Creates the report of a node without GPUs, taints and further labels. */
-    public NodeReport(
-            String name,
-            boolean present,
-            boolean ready,
-            boolean schedulable,
-            Resources allocatable,
-            Resources requested,
-            Map<String, String> labels,
-            Map<String, NodeReading> readings) {
-        this(name, present, ready, schedulable, allocatable, requested, labels, readings, 0, List.of(), Map.of());
+    /** Returns a builder for a node that is present, ready and schedulable. The caller sets its resources. */
+    public static NodeReportBuilder builder(String name) {
+        return new NodeReportBuilder()
+                .name(name)
+                .present(true)
+                .ready(true)
+                .schedulable(true)
+                .labels(Map.of())
+                .readings(Map.of())
+                .gpus(0)
+                .taints(List.of())
+                .otherLabels(Map.of());
     }
 
     /** Returns the value that the node has for a label; null = it has none, or the label is not reported. */

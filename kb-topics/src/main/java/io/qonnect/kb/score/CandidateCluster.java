@@ -32,11 +32,6 @@ public record CandidateCluster(
         terms = terms == null ? List.of() : List.copyOf(terms);
     }
 
-    /** Creates a candidate that breaks no limit. */
-    public CandidateCluster(String cluster, double total, int tierRank, List<ScoreTerm> terms) {
-        this(cluster, total, tierRank, terms, 0);
-    }
-
     /** Returns a copy with another breakdown of the score by objective. */
     public CandidateCluster with(List<ScoreTerm> others) {
         return new CandidateCluster(cluster, total, tierRank, others, broken);

@@ -34,24 +34,13 @@ public record ComponentScores(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MoveProposals> slotOffers) {
 
     /** Creates scores without proposed moves to better-scoring clusters, so that the lead evaluates moves itself. */
-    public ComponentScores(
+    public static ComponentScores withoutOffers(
             String component,
             List<CandidateCluster> candidates,
             int feasible,
             Map<String, Integer> reasons,
             List<ClusterRejection> rejections) {
-        this(component, candidates, feasible, reasons, rejections, null);
-    }
-
-    /** Creates the scores of a component that runs in one cluster. */
-    public ComponentScores(
-            String component,
-            List<CandidateCluster> candidates,
-            int feasible,
-            Map<String, Integer> reasons,
-            List<ClusterRejection> rejections,
-            @Nullable MoveProposals offers) {
-        this(component, candidates, feasible, reasons, rejections, offers, List.of());
+        return new ComponentScores(component, candidates, feasible, reasons, rejections, null, List.of());
     }
 
     /** Returns the offers that count for a copy in a cluster; null = the leader works them out. */

@@ -24,11 +24,7 @@ public record MoveProposals(
      * @param price what the gain pays for, as a phrase; null = no data moves with the component
      */
     public record Offer(
-            String cluster, double percent, @Nullable String price) {
-        public Offer(String cluster, double percent) {
-            this(cluster, percent, null);
-        }
-    }
+            String cluster, double percent, @Nullable String price) {}
 
     public MoveProposals {
         worthwhile = List.copyOf(worthwhile);

@@ -26,16 +26,6 @@ public record ScoreSheet(
         boolean deleted,
         List<ComponentScores> components,
         @Nullable CostSheet costs) {
-    /** Creates a sheet of an application for which traffic has no price. */
-    public ScoreSheet(
-            AppKey application,
-            long generation,
-            long profileOffset,
-            RankingAlgorithm algorithm,
-            boolean deleted,
-            List<ComponentScores> components) {
-        this(application, generation, profileOffset, algorithm, deleted, components, null);
-    }
 
     public ScoreSheet {
         components = List.copyOf(components);

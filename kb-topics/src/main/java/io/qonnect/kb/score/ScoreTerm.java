@@ -41,24 +41,6 @@ public record ScoreTerm(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) double negligible,
         @Nullable ValueNotes notes) {
 
-    /**
-     * Creates a contribution with {@code negligible} = 0, for a value that is far enough from zero to be compared as it
-     * is.
-     */
-    public ScoreTerm(
-            Objective objective,
-            @Nullable Double raw,
-            String unit,
-            double normalized,
-            double weight,
-            double contribution,
-            FactState state,
-            String source,
-            @Nullable Instant observedAt,
-            Map<String, Double> parts) {
-        this(objective, raw, unit, normalized, weight, contribution, state, source, observedAt, parts, 0, null);
-    }
-
     public ScoreTerm {
         parts = parts == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(parts));
     }

@@ -25,8 +25,4 @@ public record SealingStatus(
     public SealingStatus {
         keyIds = keyIds == null ? List.of() : List.copyOf(keyIds);
     }
-
-    public SealingStatus(PublicSealingKey publicKey, List<String> keyIds, boolean refusesClear, boolean undone) {
-        this(publicKey, keyIds, refusesClear, undone, null);
-    }
 }

@@ -2,11 +2,13 @@ package io.qonnect.kb.tenant;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.builder.RecordStyle;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param inherited true = these are the limits of the default tenant, as {@link TenantResolver} applies them to a
  *     namespace. No stored record has this flag
  */
+@Value.Builder
+@RecordStyle
 public record Tenant(
         String namespace,
         long generation,
@@ -70,16 +74,18 @@ public record Tenant(
         allow = Collections.unmodifiableMap(lists);
     }
 
-    /** Creates a tenant that has no owner and extends no built-in list. */
-    public Tenant(
-            String namespace,
-            long generation,
-            boolean deleted,
-            List<String> clusters,
-            List<String> hosts,
-            List<String> kinds,
-            Quota quota) {
-        this(namespace, generation, deleted, clusters, hosts, kinds, quota, Map.of(), null, false);
+    /** Returns a builder for a tenant without limits. */
+    public static TenantBuilder builder(String namespace, long generation) {
+        return new TenantBuilder()
+                .namespace(namespace)
+                .generation(generation)
+                .deleted(false)
+                .clusters(List.of())
+                .hosts(List.of())
+                .kinds(List.of())
+                .quota(Quota.NONE)
+                .allow(Map.of())
+                .inherited(false);
     }
 
     /** Whether the operator has allowed a name for this tenant. The built-in lists are not consulted. */

@@ -7,6 +7,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ApplicationSpecHasherTest {
@@ -27,16 +28,14 @@ class ApplicationSpecHasherTest {
         ApplicationSpec spec = Bookinfo.spec().only(Objective.energy).build();
         ComponentSpec c = spec.components().get(0);
         Resources pod = new Resources(1, 1, 0, 1);
-        ComponentSpec with = new ComponentSpec(
-                c.name(),
-                c.tiers(),
-                c.replicas(),
-                c.request(),
-                pod,
-                pod,
-                c.affinity(),
-                c.connectivity(),
-                c.manifests());
+        ComponentSpec with = ComponentSpec.builder(c.name(), c.replicas(), c.request())
+                .tiers(c.tiers())
+                .largestPod(pod)
+                .requestOnce(pod)
+                .affinity(c.affinity())
+                .connectivity(c.connectivity())
+                .manifests(c.manifests())
+                .build();
         assertThat(ApplicationSpecHasher.of(of(spec, with))).isEqualTo(ApplicationSpecHasher.of(of(spec, c)));
     }
 
@@ -49,7 +48,8 @@ class ApplicationSpecHasherTest {
     }
 
     private static ApplicationSpec of(ApplicationSpec spec, ComponentSpec only) {
-        return new ApplicationSpec(List.of(only), spec.qos(), 0, Fencing.None, 0, 0, null);
+        return new ApplicationSpec(
+                List.of(only), spec.qos(), 0, Fencing.None, 0, 0, null, Map.of(), true, List.of(), Map.of(), null);
     }
 
     @Test

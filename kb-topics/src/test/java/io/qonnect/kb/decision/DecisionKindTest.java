@@ -32,8 +32,8 @@ class DecisionKindTest {
                 change().copies(List.of(
                         copy().clusterValues(Map.of("name", "a")).build())),
                 change().choices(List.of(
-                        new ClusterChoice("web", "a", null, 1, List.of(), null, false).forSlot(second))),
-                change().pending(List.of(new PendingComponent(second, Map.of(), "no cluster fits"))));
+                        new ClusterChoice("web", "a", null, 1, List.of(), null, false, null).forSlot(second))),
+                change().pending(List.of(PendingComponent.of(second, Map.of(), "no cluster fits"))));
     }
 
     @ParameterizedTest

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class FencingDelayCalculatorTest {
-    private static final Heartbeat WATCHED = new Heartbeat(1000, true, false, 40_000L);
+    private static final Heartbeat WATCHED =
+            Heartbeat.builder(1000).fenceMillis(40_000L).build();
 
     @Test
     void addsTimeoutGraceAndMargin() {
@@ -20,7 +21,8 @@ class FencingDelayCalculatorTest {
     @Test
     void isEmptyWithoutWatchdog() {
         assertThat(FencingDelayCalculator.after(copy(null), WATCHED)).isEmpty();
-        assertThat(FencingDelayCalculator.after(copy(30), new Heartbeat(1000, true, false)))
+        assertThat(FencingDelayCalculator.after(
+                        copy(30), Heartbeat.builder(1000).build()))
                 .isEmpty();
         assertThat(FencingDelayCalculator.after(copy(30), null)).isEmpty();
     }

@@ -60,7 +60,12 @@ final class GoldenDataRecords {
                 "data-status",
                 status,
                 "data-task",
-                new DataTask(DataTask.Kind.Restore, 3, "db-store", MOVE, 2, SNAPSHOTS, List.of()),
+                DataTask.builder(DataTask.Kind.Restore, 3)
+                        .store("db-store")
+                        .transfer(MOVE)
+                        .round(2)
+                        .snapshots(SNAPSHOTS)
+                        .build(),
                 "data-report",
                 new DataReport(DataState.Saved, 2, 4096L, SAVED, null, null));
     }

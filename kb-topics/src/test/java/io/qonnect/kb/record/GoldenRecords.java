@@ -8,7 +8,6 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.command.Command;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -21,10 +20,9 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Endpoint;
-import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceExposureMode;
@@ -43,7 +41,6 @@ import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.report.ReportPosition;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
@@ -84,43 +81,52 @@ final class GoldenRecords {
         all.put("decision-exclusive", exclusiveDecision());
         all.put("placement", placement());
         all.put("command", command());
-        all.put("report-heartbeat", Report.of("f00d", 1, new Heartbeat(1000, true, false)));
+        all.put("report-heartbeat", Report.of("f00d", 1, Heartbeat.builder(1000).build()));
         all.put(
                 "report-heartbeat-kinds",
-                Report.of("f00d", 1, new Heartbeat(1000, true, false, null, List.of("Widget of example.org/v1"))));
-        all.put("report-heartbeat-fenced", Report.of("f00d", 1, new Heartbeat(1000, true, false, 40_000L)));
+                Report.of(
+                        "f00d",
+                        1,
+                        Heartbeat.builder(1000)
+                                .missingKinds(List.of("Widget of example.org/v1"))
+                                .build()));
+        all.put(
+                "report-heartbeat-fenced",
+                Report.of(
+                        "f00d", 1, Heartbeat.builder(1000).fenceMillis(40_000L).build()));
         all.put("command-exclusive", exclusiveCommand());
         all.put("report-component", componentReport());
         all.put("report-node", nodeReport());
         putLinks(all);
         all.put("event", event());
-        all.put("order", new OperatorOrder(OperatorOrder.Kind.Resume, Bookinfo.KEY, STAMP, AT));
+        all.put("order", new OperatorOrder(OperatorOrder.Kind.Resume, Bookinfo.KEY, STAMP, AT, null));
         all.put("dead-letter", deadLetter());
         return all;
     }
 
     private static void putLinks(Map<String, Object> all) {
-        List<ServiceRoute> routes = List.of(new ServiceRoute("reviews", "reviews", "fog-energy", "node ports"));
-        ProbePeers.Peer peer = new ProbePeers.Peer("fog-energy", "node ports", "192.0.2.7", 30946);
-        ServiceEndpoints endpoints = new ServiceEndpoints(
-                List.of(new Endpoint("10.42.0.5", Map.of("http", 9080), "details-0", "bookinfo-details")),
-                List.of(new Endpoint("192.0.2.8", Map.of("http", 30080))));
+        List<ServiceRoute> routes = List.of(TestRecords.route("reviews", "reviews", "fog-energy", "node ports"));
+        ProbePeers.Peer peer = TestRecords.peer("fog-energy", "node ports", "192.0.2.7", 30946);
+        ServiceEndpoints endpoints = ServiceEndpoints.of(
+                List.of(new Endpoint(
+                        "10.42.0.5", Map.of("http", 9080), "details-0", "bookinfo-details", Map.of(), Map.of())),
+                List.of(Endpoint.of("192.0.2.8", Map.of("http", 30080))));
         all.put(
                 "cluster-registration-connected",
                 registration()
-                        .withConnectivity(new Connectivity(
+                        .withConnectivity(TestRecords.connectivity(
                                 ConnectivityDriverType.ISTIO_MULTICLUSTER,
                                 "berlin",
                                 ServiceExposureMode.LOAD_BALANCER,
                                 Map.of("edge-cost", "12 ms"))));
         all.put(
                 "links",
-                new Links(
+                TestRecords.links(
                         Bookinfo.KEY,
                         STAMP,
                         routes,
                         List.of(Json.mapper().createObjectNode().put("kind", "Service"))));
-        all.put("peers", new ProbePeers(List.of(peer)));
+        all.put("peers", new ProbePeers(List.of(peer), false));
         all.put(
                 "report-links",
                 Report.of("f00d", 4, new LinkReport(Bookinfo.KEY, routes, Map.of("details", endpoints), null)));
@@ -136,30 +142,28 @@ final class GoldenRecords {
     }
 
     private static ClusterRegistration registration() {
-        return new ClusterRegistration(
-                "fog-energy",
-                Tier.fog,
-                "Europe_Berlin",
-                "10.0.0.7",
-                Map.of("zone", "b"),
-                Map.of("cost.node", "16.3884 EUR/h"),
-                true,
-                true,
-                false,
-                Map.of());
+        return ClusterRegistration.builder("fog-energy", Tier.fog)
+                .region("Europe_Berlin")
+                .gatewayAddress("10.0.0.7")
+                .labels(Map.of("zone", "b"))
+                .facts(Map.of("cost.node", "16.3884 EUR/h"))
+                .cordoned(true)
+                .draining(true)
+                .build();
     }
 
     private static ScoreSheet sheet() {
-        ScoreTerm term = new ScoreTerm(Objective.energy, 2.4042, "W", 1, 1, 1, FactState.Fresh, "label", AT, Map.of());
-        ComponentScores reviews = new ComponentScores(
+        ScoreTerm term =
+                new ScoreTerm(Objective.energy, 2.4042, "W", 1, 1, 1, FactState.Fresh, "label", AT, Map.of(), 0, null);
+        ComponentScores reviews = ComponentScores.withoutOffers(
                 "reviews",
                 List.of(
-                        new CandidateCluster("fog-energy", 1, 0, List.of(term)),
-                        new CandidateCluster("fog-cost", 0.5, 0, List.of())),
+                        TestRecords.candidate("fog-energy", 1, 0, List.of(term)),
+                        TestRecords.candidate("fog-cost", 0.5, 0, List.of())),
                 2,
                 Map.of("TierMismatch", 6, "Cordoned", 1),
                 List.of(new ClusterRejection("fog-performance", "Cordoned", "fog-performance is cordoned.")));
-        return new ScoreSheet(Bookinfo.KEY, 42, 99, RankingAlgorithm.Borda, false, List.of(reviews));
+        return TestRecords.sheet(Bookinfo.KEY, 42, 99, RankingAlgorithm.Borda, false, List.of(reviews));
     }
 
     private static Copy copy() {
@@ -178,31 +182,31 @@ final class GoldenRecords {
                 .application(Bookinfo.KEY)
                 .generation(42)
                 .copies(List.of(copy()))
-                .pending(List.of(new PendingComponent("ratings", Map.of("NotReady", 3), "No edge cluster is ready.")))
+                .pending(List.of(PendingComponent.of("ratings", Map.of("NotReady", 3), "No edge cluster is ready.")))
                 .trigger(new DecisionTrigger("WishChanged", "Generation 42 was accepted."))
                 .cited(new DecisionInputs(42, 99, Map.of("fog-energy", 17L)))
-                .choices(List.of(new ClusterChoice(
+                .choices(List.of(TestRecords.choice(
                         "reviews", "fog-energy", null, 1, List.of("It needs the least power, 2.4 W."))))
                 .build();
     }
 
     private static Placement placement() {
-        PlacedCopy copy = new PlacedCopy("fog-energy", CopyState.Serving, STAMP, 42, 1, "It is available.");
-        return new Placement(REVIEWS, STAMP, 42, false, List.of(copy), null, AT);
+        PlacedCopy copy = TestRecords.placedCopy("fog-energy", CopyState.Serving, STAMP, 42, 1, "It is available.");
+        return TestRecords.placement(REVIEWS, STAMP, 42, false, List.of(copy), null, AT);
     }
 
     private static Command command() {
-        return new Command(
-                REVIEWS,
-                STAMP,
-                42,
-                Command.Action.Run,
-                1,
-                Bookinfo.components().get(2).manifests());
+        return Command.builder(REVIEWS, STAMP, 42, Command.Action.Run)
+                .replicas(1)
+                .objects(Bookinfo.components().get(2).manifests())
+                .build();
     }
 
     private static Command exclusiveCommand() {
-        return new Command(REVIEWS, STAMP, 42, Command.Action.Run, 1, new ReportPosition("f00d", 17), List.of(), false);
+        return Command.builder(REVIEWS, STAMP, 42, Command.Action.Run)
+                .replicas(1)
+                .lastReport(new ReportPosition("f00d", 17))
+                .build();
     }
 
     private static Decision exclusiveDecision() {
@@ -228,26 +232,28 @@ final class GoldenRecords {
         return Report.of(
                 "f00d",
                 2,
-                new ComponentReport(REVIEWS, STAMP, 42, CopyCondition.Available, true, 1, 1, null, "All is well."));
+                ComponentReport.builder(REVIEWS, STAMP, 42, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .message("All is well.")
+                        .build());
     }
 
     private static Report nodeReport() {
         return Report.of(
                 "f00d",
                 3,
-                new NodeReport(
-                        "node-1",
-                        true,
-                        true,
-                        true,
-                        new Resources(6000, 7_160_844_288L, 4_114_046_976L, 110),
-                        Bookinfo.REQUEST,
-                        Map.of("topology.kubernetes.io/region", "Europe_Berlin"),
-                        Map.of("power.node", new NodeReading("0.0024042", "kWh/h", AT, "label"))));
+                NodeReport.builder("node-1")
+                        .allocatable(new Resources(6000, 7_160_844_288L, 4_114_046_976L, 110))
+                        .requested(Bookinfo.REQUEST)
+                        .labels(Map.of("topology.kubernetes.io/region", "Europe_Berlin"))
+                        .readings(Map.of("power.node", new NodeReading("0.0024042", "kWh/h", AT, "label")))
+                        .build());
     }
 
     private static Event event() {
-        return new Event(
+        return Event.of(
                 AT,
                 Event.Severity.Normal,
                 "PlacementDecided",
@@ -260,7 +266,7 @@ final class GoldenRecords {
 
     private static DeadLetter deadLetter() {
         byte[] garbage = "garbage".getBytes(StandardCharsets.UTF_8);
-        return new DeadLetter(
+        return TestRecords.deadLetter(
                 "qonnect.specs.v1",
                 0,
                 41,

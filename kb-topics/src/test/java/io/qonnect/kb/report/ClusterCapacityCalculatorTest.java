@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.Resources;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterCapacityCalculatorTest {
@@ -12,7 +11,7 @@ class ClusterCapacityCalculatorTest {
 
     private static Resources largest(Resources... requested) {
         List<NodeReport> nodes = List.of(requested).stream()
-                .map(r -> new NodeReport("n", true, true, true, NODE, r, Map.of(), Map.of()))
+                .map(r -> NodeReport.builder("n").allocatable(NODE).requested(r).build())
                 .toList();
         return ClusterCapacityCalculator.of(nodes, null).largestNodeFree();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -146,7 +147,7 @@ class SecretSealerTest {
 
     @Test
     void theStatusOfSealingHasThePublicKeyAsText() throws Exception {
-        SealingStatus status = new SealingStatus(keys.newest(), keys.keyIds(), false, false);
+        SealingStatus status = TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, false);
 
         assertThat(Json.text(status))
                 .contains("\"publicKey\":\"" + keys.newest().text() + "\"");

@@ -109,7 +109,9 @@ final class ClusterCapacity {
             ready++;
         }
         if (maxCapacity == null) {
-            return ready == 0 ? FreeCapacity.NOTHING : new FreeCapacity(sum, largest, ready).minus(reserved);
+            return ready == 0
+                    ? FreeCapacity.NOTHING
+                    : new FreeCapacity(sum, largest, ready, ElasticCapacity.NONE).minus(reserved);
         }
         return new FreeCapacity(sum, largest, ready, maxCapacity.minus(allocatable)).minus(reserved);
     }

@@ -13,12 +13,8 @@ import io.qonnect.kb.cluster.Resources;
  * @param growth capacity of nodes that may still be added; {@link ElasticCapacity#NONE} = none
  */
 public record FreeCapacity(Resources sum, Resources largestNode, int nodes, ElasticCapacity growth) {
-    public static final FreeCapacity NOTHING = new FreeCapacity(Resources.ZERO, Resources.ZERO, 0);
-
-    /** Creates the capacity of a cluster that does not add nodes. */
-    public FreeCapacity(Resources sum, Resources largestNode, int nodes) {
-        this(sum, largestNode, nodes, ElasticCapacity.NONE);
-    }
+    public static final FreeCapacity NOTHING =
+            new FreeCapacity(Resources.ZERO, Resources.ZERO, 0, ElasticCapacity.NONE);
 
     /**
      * Returns the capacity that is left after pods with the given total request are scheduled. The pods' nodes are

@@ -46,7 +46,7 @@ public final class ProbePeerPlanner {
                 .flatMap(to -> ConnectivityDrivers.pathBetween(localNetwork, to)
                         .flatMap(way -> peer(localNetwork, to, way, probes.apply(to.cluster())))
                         .stream());
-        return Optional.of(new ProbePeers(Stream.concat(agents, named).toList()));
+        return Optional.of(new ProbePeers(Stream.concat(agents, named).toList(), false));
     }
 
     private static Optional<ProbePeers.Peer> peer(
@@ -60,7 +60,8 @@ public final class ProbePeerPlanner {
         return NetworkPath.plain(localNetwork, to)
                 .flatMap(plain -> plain.endpoints(probe, to).stream()
                         .flatMap(endpoint -> endpoint.ports().values().stream()
-                                .map(port -> new ProbePeers.Peer(to.cluster(), plain.text(), endpoint.address(), port)))
+                                .map(port -> new ProbePeers.Peer(
+                                        to.cluster(), plain.text(), endpoint.address(), port, false)))
                         .findFirst());
     }
 }

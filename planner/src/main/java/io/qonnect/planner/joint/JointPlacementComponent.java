@@ -1,6 +1,5 @@
 package io.qonnect.planner.joint;
 
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Resources;
@@ -63,8 +62,10 @@ public record JointPlacementComponent(
     /** Returns a member that needs no capacity and never leaves its cluster, so that the others are placed around it. */
     public static JointPlacementComponent fixed(String name, String cluster, List<Dependency> calls, boolean heard) {
         return new JointPlacementComponent(
-                new ComponentSpec(name, List.of(), 0, Resources.ZERO, ClusterAffinity.ANY, calls, List.of()),
-                new ComponentScores(name, List.of(), 0, Map.of(), List.of()),
+                ComponentSpec.builder(name, 0, Resources.ZERO)
+                        .connectivity(calls)
+                        .build(),
+                ComponentScores.withoutOffers(name, List.of(), 0, Map.of(), List.of()),
                 Set.of(),
                 new CurrentPlacement(cluster, Resources.ZERO, 0, false, false, null),
                 MovePolicy.None,

@@ -54,7 +54,9 @@ final class ApplicationStore {
         AppState state = new AppState(key, nanos);
         DeletedApplication before = deleted.remove(key);
         if (before != null) {
-            state.wish = new Wish(key, before.generation, ApplicationSpecHasher.DELETED, true, null);
+            state.wish = Wish.builder(key, before.generation, ApplicationSpecHasher.DELETED)
+                    .deleted(true)
+                    .build();
             state.partition = before.partition;
         }
         return state;

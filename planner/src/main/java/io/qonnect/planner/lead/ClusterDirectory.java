@@ -125,7 +125,9 @@ final class ClusterDirectory {
     Optional<ClusterAttributes> attributes(String cluster) {
         return Optional.ofNullable(registrations.get(cluster))
                 .map(registration -> profiledAttributes
-                        .getOrDefault(cluster, new ClusterAttributes(cluster, Tier.UNKNOWN, Map.of(), List.of()))
+                        .getOrDefault(
+                                cluster,
+                                new ClusterAttributes(cluster, Tier.UNKNOWN, Map.of(), List.of(), false, Set.of()))
                         .with(registration));
     }
 }

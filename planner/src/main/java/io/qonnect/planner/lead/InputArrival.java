@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param trace trace context of the record; null = the record has none, or the input is not a record
  */
 public record InputArrival(long nanos, Instant at, @Nullable String trace) {
-    public InputArrival(long nanos, Instant at) {
-        this(nanos, at, null);
+    public static InputArrival untraced(long nanos, Instant at) {
+        return new InputArrival(nanos, at, null);
     }
 }

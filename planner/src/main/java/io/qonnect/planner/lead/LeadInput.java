@@ -62,14 +62,10 @@ public sealed interface LeadInput {
             Report report,
             boolean old,
             @Nullable Instant appendedAt) implements LeadInput {
-        /** A report that counts as appended when it is read. */
-        public ReportRead(String cluster, Report report, boolean old) {
-            this(cluster, report, old, null);
-        }
 
         /** A report written after this process started. */
-        public ReportRead(String cluster, Report report) {
-            this(cluster, report, false);
+        public static ReportRead fresh(String cluster, Report report) {
+            return new ReportRead(cluster, report, false, null);
         }
     }
 
@@ -90,12 +86,9 @@ public sealed interface LeadInput {
      * @param ofEarlierRelease whether a lead of a release without {@code spread} wrote the record
      */
     record DecisionRead(long offset, Decision decision, int bytes, boolean ofEarlierRelease) implements LeadInput {
-        public DecisionRead(long offset, Decision decision, int bytes) {
-            this(offset, decision, bytes, false);
-        }
 
-        public DecisionRead(long offset, Decision decision) {
-            this(offset, decision, 0);
+        public static DecisionRead of(long offset, Decision decision) {
+            return new DecisionRead(offset, decision, 0, false);
         }
     }
 
@@ -171,11 +164,7 @@ public sealed interface LeadInput {
     record ResumeRequested(
             @Nullable AppKey application,
             @Nullable Stamp seen,
-            @Nullable String author) implements LeadInput {
-        public ResumeRequested(@Nullable AppKey application, @Nullable Stamp seen) {
-            this(application, seen, null);
-        }
-    }
+            @Nullable String author) implements LeadInput {}
 
     /**
      * An operator ran {@code qonnect pause} or {@code qonnect unpause}.

@@ -52,11 +52,6 @@ public final class ClusterLivenessTracker {
      */
     private long unsureUntil = Long.MIN_VALUE;
 
-    /** Creates a tracker for clusters of which none is a site. */
-    public ClusterLivenessTracker(LivenessTimeouts times) {
-        this(times, cluster -> false);
-    }
-
     /**
      * Creates a tracker.
      *

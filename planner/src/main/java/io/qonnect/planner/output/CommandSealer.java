@@ -13,7 +13,6 @@ import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SecretSealer;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,17 +59,13 @@ final class CommandSealer {
         String place = SealedCommand.place(cluster, command.component());
         byte[] content = Json.bytes(command);
         PublicSealingKey agentKey = requireAgentKey(cluster);
-        return new Command(
-                        command.component(),
-                        command.stamp(),
-                        command.generation(),
-                        Command.Action.Sealed,
-                        command.replicas(),
-                        List.of())
-                .withSealed(new SealedCommand(
+        return Command.builder(command.component(), command.stamp(), command.generation(), Command.Action.Sealed)
+                .replicas(command.replicas())
+                .sealed(new SealedCommand(
                         requireKeys().digest(place + "/" + agentKey.id(), content),
                         agentKey.seal(place, content),
-                        forLeads ? requireKeys().newest().seal(place, content) : null));
+                        forLeads ? requireKeys().newest().seal(place, content) : null))
+                .build();
     }
 
     private Keyring requireKeys() throws SealException {

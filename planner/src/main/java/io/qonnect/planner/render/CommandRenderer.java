@@ -50,16 +50,11 @@ public final class CommandRenderer {
 
     /** Returns the command that stops a Retired copy. */
     public static Command stop(AppKey application, Copy copy) {
-        return new Command(
-                        application.component(copy.component()),
-                        copy.stamp(),
-                        copy.generation(),
-                        Command.Action.Stop,
-                        0,
-                        null,
-                        List.of(),
-                        copy.permanent())
-                .withData(copy.data());
+        return Command.builder(
+                        application.component(copy.component()), copy.stamp(), copy.generation(), Command.Action.Stop)
+                .permanent(copy.permanent())
+                .data(copy.data())
+                .build();
     }
 
     /**
@@ -99,23 +94,18 @@ public final class CommandRenderer {
                 }
             }
         }
-        return new Command(
-                        application.component(copy.component()),
-                        copy.stamp(),
-                        copy.generation(),
-                        Command.Action.Run,
-                        copy.replicas(),
-                        copy.lastReport(),
-                        objects,
-                        false,
-                        component.adopt(),
-                        List.of(),
-                        List.of(),
-                        copy.images())
-                .withPaused(copy.paused())
-                .withLostClaims(copy.lostClaims())
-                .withData(copy.data())
-                .withIgnoreDifferences(component.ignoreDifferences());
+        return Command.builder(
+                        application.component(copy.component()), copy.stamp(), copy.generation(), Command.Action.Run)
+                .replicas(copy.replicas())
+                .lastReport(copy.lastReport())
+                .objects(objects)
+                .adopt(component.adopt())
+                .images(copy.images())
+                .paused(copy.paused())
+                .lostClaims(copy.lostClaims())
+                .data(copy.data())
+                .ignoreDifferences(component.ignoreDifferences())
+                .build();
     }
 
     private static void markExclusive(ObjectNode object) {

@@ -29,7 +29,8 @@ public final class CopyCommandRenderer {
     public static Command retire(AppKey application, Copy copy, CopyObjects objects) {
         Command stop = CommandRenderer.stop(application, copy);
         return objects.orphaned()
-                ? new Command(stop.component(), stop.stamp(), stop.generation(), Command.Action.Release, 0, List.of())
+                ? Command.builder(stop.component(), stop.stamp(), stop.generation(), Command.Action.Release)
+                        .build()
                 : stop;
     }
 

@@ -90,7 +90,8 @@ public final class ClusterSelector {
                         "it stays in " + present.cluster(),
                         Map.of(),
                         Map.copyOf(refused),
-                        null);
+                        null,
+                        false);
     }
 
     /**
@@ -287,7 +288,8 @@ public final class ClusterSelector {
                 text,
                 refusals.reasons(),
                 Map.copyOf(refused),
-                refusals.full());
+                refusals.full(),
+                false);
     }
 
     private @Nullable CandidateCluster candidate(String cluster) {

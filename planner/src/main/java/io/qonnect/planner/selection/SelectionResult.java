@@ -25,17 +25,6 @@ public record SelectionResult(
         Map<String, String> refused,
         @Nullable Set<String> full,
         boolean addsNode) {
-    /** Creates a result that needs no additional node. */
-    public SelectionResult(
-            Kind kind,
-            @Nullable String cluster,
-            double total,
-            String text,
-            Map<String, Integer> reasons,
-            Map<String, String> refused,
-            @Nullable Set<String> full) {
-        this(kind, cluster, total, text, reasons, refused, full, false);
-    }
 
     /** Types of results. */
     public enum Kind {

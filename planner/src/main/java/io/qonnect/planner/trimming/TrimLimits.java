@@ -34,8 +34,8 @@ public record TrimLimits(long records, long bytes, int perApplication, boolean a
     }
 
     /** Creates limits with the default number of bytes. */
-    public TrimLimits(long records, int perApplication) {
-        this(records, BYTES, perApplication, false);
+    public static TrimLimits fixed(long records, int perApplication) {
+        return new TrimLimits(records, BYTES, perApplication, false);
     }
 
     /**

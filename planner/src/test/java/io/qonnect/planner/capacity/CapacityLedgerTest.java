@@ -3,6 +3,7 @@ package io.qonnect.planner.capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -29,11 +30,19 @@ class CapacityLedgerTest {
     }
 
     private static NodeReport node(String name, boolean present, boolean ready, long allocatable, long requested) {
-        return new NodeReport(name, present, ready, true, cpu(allocatable), cpu(requested), Map.of(), Map.of());
+        return NodeReport.builder(name)
+                .present(present)
+                .ready(ready)
+                .allocatable(cpu(allocatable))
+                .requested(cpu(requested))
+                .build();
     }
 
     private static NodeReport node(String name, Resources free) {
-        return new NodeReport(name, true, true, true, free, Resources.ZERO, Map.of(), Map.of());
+        return NodeReport.builder(name)
+                .allocatable(free)
+                .requested(Resources.ZERO)
+                .build();
     }
 
     private static Resources cpu(long millis) {
@@ -45,7 +54,10 @@ class CapacityLedgerTest {
                 "a",
                 "i",
                 sequence,
-                new ComponentReport(FRONT, stamp, 1, CopyCondition.Progressing, scheduled, 0, 1, null, null));
+                ComponentReport.builder(FRONT, stamp, 1, CopyCondition.Progressing)
+                        .podsScheduled(scheduled)
+                        .wantedReplicas(1)
+                        .build());
     }
 
     private long free() {
@@ -57,9 +69,10 @@ class CapacityLedgerTest {
         node("n1", 1, 1_000, 200);
         node("n2", 2, 2_000, 500);
         ledger.node("a", "i", 3, node("n3", true, false, 9_000, 0));
-        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(2_300), cpu(1_500), 2));
+        assertThat(ledger.freeFor("a", OTHER))
+                .isEqualTo(new FreeCapacity(cpu(2_300), cpu(1_500), 2, ElasticCapacity.NONE));
         ledger.node("a", "i", 4, node("n2", false, false, 0, 0));
-        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(800), cpu(800), 1));
+        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(800), cpu(800), 1, ElasticCapacity.NONE));
     }
 
     @Test
@@ -67,7 +80,8 @@ class CapacityLedgerTest {
         node("n1", 1, 1_000, 0);
         ledger.expect("a", FRONT, cpu(300));
         assertThat(free()).isEqualTo(700);
-        assertThat(ledger.freeFor("a", FRONT)).isEqualTo(new FreeCapacity(cpu(1_000), cpu(1_000), 1));
+        assertThat(ledger.freeFor("a", FRONT))
+                .isEqualTo(new FreeCapacity(cpu(1_000), cpu(1_000), 1, ElasticCapacity.NONE));
         assertThat(ledger.cancelExpected("a", FRONT)).isTrue();
         assertThat(ledger.cancelExpected("a", FRONT)).isFalse();
         assertThat(free()).isEqualTo(1_000);
@@ -143,7 +157,8 @@ class CapacityLedgerTest {
             node("n" + i, i + 1, 1_000, 0);
         }
         ledger.reserve("a", FRONT, STAMP, cpu(2_000));
-        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(2_000), cpu(500), 4));
+        assertThat(ledger.freeFor("a", OTHER))
+                .isEqualTo(new FreeCapacity(cpu(2_000), cpu(500), 4, ElasticCapacity.NONE));
     }
 
     @Test
@@ -398,7 +413,12 @@ class CapacityLedgerTest {
         ledger.node("a", "i", 5, node("n1", true, false, 1_000, 0));
         assertThat(ledger.isDown("a")).isTrue();
         ledger.onComponent(
-                "a", "i", 6, new ComponentReport(FRONT, STAMP, 1, CopyCondition.Gone, true, 0, 0, null, null));
+                "a",
+                "i",
+                6,
+                ComponentReport.builder(FRONT, STAMP, 1, CopyCondition.Gone)
+                        .podsScheduled(true)
+                        .build());
         assertThat(ledger.isDown("a")).isFalse();
     }
 }

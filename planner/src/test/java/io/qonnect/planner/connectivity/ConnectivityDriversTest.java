@@ -6,11 +6,11 @@ import static io.qonnect.planner.connectivity.LinkFixture.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
-import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.values.PlaceholderHostResolver;
@@ -128,8 +128,8 @@ class ConnectivityDriversTest {
                         .orElseThrow()
                         .peers())
                 .containsExactly(
-                        new ProbePeers.Peer("b", "pod addresses", "10.2.0.5", 9080),
-                        new ProbePeers.Peer("c", "node ports", "192.0.2.2", 30080));
+                        TestRecords.peer("b", "pod addresses", "10.2.0.5", 9080),
+                        TestRecords.peer("c", "node ports", "192.0.2.2", 30080));
     }
 
     @Test

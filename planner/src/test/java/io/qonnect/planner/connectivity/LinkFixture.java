@@ -7,7 +7,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.Links;
@@ -76,9 +76,10 @@ public final class LinkFixture implements LinkPlanningContext {
 
     /** Returns the endpoints of one pod with the port 9080, on a node with the node port 30080. */
     public static ServiceEndpoints pod(String address, String node) {
-        return new ServiceEndpoints(
-                List.of(new Endpoint(address, Map.of("http", 9080), "reviews-0", "bookinfo-reviews")),
-                List.of(new Endpoint(node, Map.of("http", 30080))));
+        return ServiceEndpoints.of(
+                List.of(new Endpoint(
+                        address, Map.of("http", 9080), "reviews-0", "bookinfo-reviews", Map.of(), Map.of())),
+                List.of(Endpoint.of(node, Map.of("http", 30080))));
     }
 
     void cluster(
@@ -87,7 +88,8 @@ public final class LinkFixture implements LinkPlanningContext {
             @Nullable String network,
             @Nullable ServiceExposureMode expose,
             @Nullable String gateway) {
-        networks.put(name, new ClusterNetwork(name, gateway, new Connectivity(driver, network, expose, Map.of())));
+        networks.put(
+                name, new ClusterNetwork(name, gateway, TestRecords.connectivity(driver, network, expose, Map.of())));
     }
 
     /** Puts the clusters a, b and c into one network. */

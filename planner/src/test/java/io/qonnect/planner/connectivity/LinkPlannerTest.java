@@ -8,11 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
@@ -50,7 +49,7 @@ class LinkPlannerTest {
 
         assertThat(names(links)).containsExactly(SLICE, "Service/reviews");
         assertThat(addresses(links)).containsExactly("10.2.0.5:9080");
-        assertThat(links.routes()).contains(new ServiceRoute("reviews", "reviews", "b", "pod addresses"));
+        assertThat(links.routes()).contains(TestRecords.route("reviews", "reviews", "b", "pod addresses"));
         assertThat(object(links, "Service").at("/spec/selector"))
                 .hasToString("{\"qonnect.io/stands-in-for\":\"reviews\"}");
     }
@@ -195,14 +194,10 @@ class LinkPlannerTest {
     void linksOnlyWhatConnectivityNames() {
         ComponentSpec caller = Bookinfo.component("productpage", Tier.cloud);
         fixture.wish(
-                new ComponentSpec(
-                        "productpage",
-                        List.of(),
-                        1,
-                        Bookinfo.REQUEST,
-                        ClusterAffinity.ANY,
-                        List.of(new Dependency("reviews", "reviews", 9080)),
-                        caller.manifests()),
+                ComponentSpec.builder("productpage", 1, Bookinfo.REQUEST)
+                        .connectivity(List.of(TestRecords.dependency("reviews", "reviews", 9080)))
+                        .manifests(caller.manifests())
+                        .build(),
                 Bookinfo.component("reviews", Tier.fog),
                 Bookinfo.component("details", Tier.fog));
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 class LinkedServiceFormTest {
     private static final String[] COPIES = {"productpage@a:Serving", "reviews@b:Serving"};
-    private static final Endpoint POD = new Endpoint("10.2.0.5", Map.of("http", 9080));
+    private static final Endpoint POD = Endpoint.of("10.2.0.5", Map.of("http", 9080));
 
     private final LinkFixture fixture = new LinkFixture();
 
@@ -63,7 +63,7 @@ class LinkedServiceFormTest {
     }
 
     private void reports(Endpoint pod) {
-        fixture.reports("b", "reviews", new ServiceEndpoints(List.of(pod), List.of()));
+        fixture.reports("b", "reviews", ServiceEndpoints.of(List.of(pod), List.of()));
     }
 
     private JsonNode in(String cluster, String kind) {
@@ -185,7 +185,7 @@ class LinkedServiceFormTest {
         provide(
                 "",
                 "'ports': [{'name': 'tcp-redis', 'port': 6379, 'targetPort': 'redis'}, {'name': 'http', 'port': 80}]");
-        reports(new Endpoint("10.2.0.5", Map.of("tcp-redis", 6380, "http", 80)));
+        reports(Endpoint.of("10.2.0.5", Map.of("tcp-redis", 6380, "http", 80)));
 
         assertThat(in("a", "WorkloadEntry").at("/spec/ports")).isEqualTo(json("{'redis': 6380, 'http': 80}"));
     }
@@ -262,7 +262,7 @@ class LinkedServiceFormTest {
         Endpoint address = POD.at("198.51.100.7");
         ServiceLink pending = new ServiceLink(service, NetworkPath.LOAD_BALANCER, fixture.network("b"), List.of());
         ServiceLink link = new ServiceLink(service, NetworkPath.LOAD_BALANCER, fixture.network("b"), List.of(address));
-        ServiceEndpoints offered = new ServiceEndpoints(List.of(POD), List.of());
+        ServiceEndpoints offered = ServiceEndpoints.of(List.of(POD), List.of());
 
         assertThat(ConnectivityDrivers.whyUnreachable(pending, offered, ServiceEndpoints.NONE, 1))
                 .contains("the load balancer of Service reviews-qonnect in b has no address");

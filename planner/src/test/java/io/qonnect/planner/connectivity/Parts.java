@@ -3,7 +3,6 @@ package io.qonnect.planner.connectivity;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Tier;
@@ -41,8 +40,10 @@ public final class Parts {
     }
 
     public static ComponentSpec component(String name, List<Dependency> dependencies, JsonNode... manifests) {
-        return new ComponentSpec(
-                name, List.of(), 1, Bookinfo.REQUEST, ClusterAffinity.ANY, dependencies, List.of(manifests));
+        return ComponentSpec.builder(name, 1, Bookinfo.REQUEST)
+                .connectivity(dependencies)
+                .manifests(List.of(manifests))
+                .build();
     }
 
     public static ApplicationSpec spec(ComponentSpec... components) {

@@ -10,9 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
@@ -177,7 +177,7 @@ class ServiceLinkPlannerTest {
                 .put("kind", "Ingress");
         ingress.withObject("/spec/defaultBackend/service").put("name", "reviews");
         fixture.wish(
-                component("productpage", List.of(new Dependency("details", "details", 9080)), ingress),
+                component("productpage", List.of(TestRecords.dependency("details", "details", 9080)), ingress),
                 component("details", service("details")),
                 component("reviews", service("reviews"), pods("reviews", "v1")));
 
@@ -210,7 +210,7 @@ class ServiceLinkPlannerTest {
                 .containsExactly("10.2.0.5");
         assertThat(fixture.links("a", CALLER, "site@b:Serving/old", "web@c:Serving")
                         .routes())
-                .containsExactly(new ServiceRoute("reviews", "web", "c", "pod addresses"));
+                .containsExactly(TestRecords.route("reviews", "web", "c", "pod addresses"));
 
         fixture.reports("c", "reviews", ServiceEndpoints.NONE);
         assertThat(addresses(fixture.links("a", CALLER, "site@b:Serving/old", "web@c:Serving")))
@@ -226,7 +226,8 @@ class ServiceLinkPlannerTest {
         ObjectNode written =
                 Json.mapper().valueToTree(LinkFixture.decision(CALLER, "rest@b:Serving", "web@c:Preparing"));
         written.putArray("objects")
-                .addPOJO(new CopyObjects("rest", "b", List.of(), List.of("Deployment/v1", "Service/reviews"), false));
+                .addPOJO(new CopyObjects(
+                        "rest", "b", List.of(), List.of("Deployment/v1", "Service/reviews"), List.of(), false));
         Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
 
         assertThat(addresses(new LinkPlanner(decision, fixture).plan("a").orElseThrow()))
@@ -243,7 +244,7 @@ class ServiceLinkPlannerTest {
 
         assertThat(links.guests()).containsExactly(SHOP);
         assertThat(links.routes())
-                .containsExactly(new ServiceRoute("reviews", "reviews", "b", "pod addresses", false, true));
+                .containsExactly(new ServiceRoute("reviews", "reviews", "b", "pod addresses", false, true, null));
         assertThat(addresses(links)).containsExactly("10.2.0.5");
     }
 
@@ -282,7 +283,8 @@ class ServiceLinkPlannerTest {
         fixture.wish(FRONT, component("web", service("reviews"), pods("reviews", "v1")));
         ObjectNode written = Json.mapper().valueToTree(LinkFixture.decision(CALLER, "site@b:Stranded/old"));
         written.putArray("objects")
-                .addPOJO(new CopyObjects("site", "b", List.of("Deployment/v1", "Service/reviews"), List.of(), false));
+                .addPOJO(new CopyObjects(
+                        "site", "b", List.of("Deployment/v1", "Service/reviews"), List.of(), List.of(), false));
         Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
 
         assertThat(addresses(new LinkPlanner(decision, fixture).plan("a").orElseThrow()))
@@ -298,8 +300,9 @@ class ServiceLinkPlannerTest {
         ObjectNode written =
                 Json.mapper().valueToTree(LinkFixture.decision("site@b:Stranded/old", "web@a:Serving/old"));
         written.putArray("objects")
-                .addPOJO(new CopyObjects("site", "b", List.of("Deployment/v1", "Service/reviews"), List.of(), false))
-                .addPOJO(new CopyObjects("web", "a", List.of("Deployment/other"), List.of(), false));
+                .addPOJO(new CopyObjects(
+                        "site", "b", List.of("Deployment/v1", "Service/reviews"), List.of(), List.of(), false))
+                .addPOJO(new CopyObjects("web", "a", List.of("Deployment/other"), List.of(), List.of(), false));
         Decision decision = Json.tryRead(Json.bytes(written), Decision.class).orElseThrow();
 
         assertThat(addresses(new LinkPlanner(decision, fixture).plan("a").orElseThrow()))

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.kb.fixture.TestRecords;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ class ApplicationStoreTest {
     @Test
     void keepsSheetThatPrecedesItsWish() {
         AppState state = deleted(7);
-        state.sheet = new ScoreSheet(LeadFixture.APP, 9, 1, RankingAlgorithm.Borda, false, List.of());
+        state.sheet = TestRecords.sheet(LeadFixture.APP, 9, 1, RankingAlgorithm.Borda, false, List.of());
         applications.archive();
         assertThat(applications.find(LeadFixture.APP)).isSameAs(state);
     }

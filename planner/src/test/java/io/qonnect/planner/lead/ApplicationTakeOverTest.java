@@ -15,12 +15,11 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,30 +46,29 @@ class ApplicationTakeOverTest {
     private void isAvailable(AppKey application, Copy copy) {
         lead.report(
                 copy.cluster(),
-                new ComponentReport(
-                        application.component(copy.component()),
-                        copy.stamp(),
-                        copy.generation(),
-                        CopyCondition.Available,
-                        true,
-                        1,
-                        1,
-                        null,
-                        null));
+                ComponentReport.builder(
+                                application.component(copy.component()),
+                                copy.stamp(),
+                                copy.generation(),
+                                CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .build());
     }
 
     private void publishOld(Wish wish) {
         lead.give(new LeadInput.WishRead(0, wish));
         wish.wanted()
-                .ifPresent(spec -> lead.give(new LeadInput.SheetRead(new ScoreSheet(
+                .ifPresent(spec -> lead.give(new LeadInput.SheetRead(TestRecords.sheet(
                         OLD,
                         wish.generation(),
                         wish.generation(),
                         RankingAlgorithm.Borda,
                         false,
-                        List.of(new ComponentScores(
+                        List.of(ComponentScores.withoutOffers(
                                 spec.components().get(0).name(),
-                                List.of(new CandidateCluster("a", 1, 0, List.of())),
+                                List.of(TestRecords.candidate("a", 1, 0, List.of())),
                                 1,
                                 Map.of(),
                                 List.of()))))));
@@ -84,8 +82,11 @@ class ApplicationTakeOverTest {
     }
 
     private void oldGivesEverything(String component, boolean orphan) {
-        publishOld(new Wish(OLD, 2, "deleted", true, null, orphan)
-                .withTransfers(new ObjectTransfers(Map.of(), objectsOf(component, "shop"))));
+        publishOld(Wish.builder(OLD, 2, "deleted")
+                .deleted(true)
+                .orphan(orphan)
+                .transfers(new ObjectTransfers(Map.of(), objectsOf(component, "shop")))
+                .build());
     }
 
     private Wish shopTakes(String component, String sheet) {

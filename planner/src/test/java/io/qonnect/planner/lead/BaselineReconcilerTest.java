@@ -80,7 +80,7 @@ class BaselineReconcilerTest {
     /** Returns the generations that are written now. */
     private List<String> writes() {
         List<String> written = new ArrayList<>();
-        for (LeadEffect effect : reconciler.next(new InputArrival(now, Instant.EPOCH))) {
+        for (LeadEffect effect : reconciler.next(InputArrival.untraced(now, Instant.EPOCH))) {
             if (effect instanceof LeadEffect.WriteBaseline write) {
                 written.add(
                         write.baseline() == null
@@ -182,7 +182,7 @@ class BaselineReconcilerTest {
     @Test
     void deletesTheBaselineOfADeletedApplicationBeforeForgettingIt() {
         completes(1);
-        wish(new Wish(APP, 2, ApplicationSpecHasher.DELETED, true, null));
+        wish(Wish.builder(APP, 2, ApplicationSpecHasher.DELETED).deleted(true).build());
         decide(next().generation(2).deleted(true));
         applications.archive();
         assertThat(writes()).containsExactly("tombstone");

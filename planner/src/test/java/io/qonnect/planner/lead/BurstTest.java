@@ -8,6 +8,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -79,19 +80,18 @@ class BurstTest {
         assertThat(moving).hasSize(5);
         lead.node("b", small, small);
         Decision first = moving.get(0);
-        ComponentReport started = new ComponentReport(
-                Objects.requireNonNull(first.application()).component("front"),
-                first.stamp(),
-                1,
-                CopyCondition.Available,
-                true,
-                1,
-                1,
-                null,
-                null);
+        ComponentReport started = ComponentReport.builder(
+                        Objects.requireNonNull(first.application()).component("front"),
+                        first.stamp(),
+                        1,
+                        CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
         lead.report("b", Report.of(lead.incarnation("b"), lead.next("b"), started));
 
-        InputArrival later = new InputArrival(lead.nanos(), Instant.EPOCH);
+        InputArrival later = InputArrival.untraced(lead.nanos(), Instant.EPOCH);
         List<Decision> appended = new ArrayList<>(drain(later));
         assertThat(appended).hasSize(AT_ONCE);
 
@@ -128,10 +128,11 @@ class BurstTest {
 
     private static ScoreSheet sheet(AppKey key, String... clusters) {
         List<CandidateCluster> candidates = Arrays.stream(clusters)
-                .map(cluster -> new CandidateCluster(cluster, 0.9, 0, List.of()))
+                .map(cluster -> TestRecords.candidate(cluster, 0.9, 0, List.of()))
                 .toList();
-        ComponentScores scores = new ComponentScores("front", candidates, candidates.size(), Map.of(), List.of());
-        return new ScoreSheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores));
+        ComponentScores scores =
+                ComponentScores.withoutOffers("front", candidates, candidates.size(), Map.of(), List.of());
+        return TestRecords.sheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores));
     }
 
     private List<Decision> drain() {
@@ -146,6 +147,6 @@ class BurstTest {
     }
 
     private static InputArrival now() {
-        return new InputArrival(1_100_000_000L, Instant.EPOCH);
+        return InputArrival.untraced(1_100_000_000L, Instant.EPOCH);
     }
 }

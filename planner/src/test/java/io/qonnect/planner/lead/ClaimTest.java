@@ -499,14 +499,12 @@ class ClaimTest {
         ComponentSpec old = store().build().components().get(0);
         lead.wish(ShopWishes.wish(
                 new SpecBuilder()
-                        .component(new ComponentSpec(
-                                old.name(),
-                                old.tiers(),
-                                old.replicas(),
-                                old.request(),
-                                new ClusterAffinity(List.of(), Map.of(), List.of(clusters)),
-                                old.connectivity(),
-                                old.manifests()))
+                        .component(ComponentSpec.builder(old.name(), old.replicas(), old.request())
+                                .tiers(old.tiers())
+                                .affinity(ClusterAffinity.of(List.of(), Map.of(), List.of(clusters)))
+                                .connectivity(old.connectivity())
+                                .manifests(old.manifests())
+                                .build())
                         .only(Objective.energy),
                 generation));
     }
@@ -536,14 +534,12 @@ class ClaimTest {
         List<JsonNode> manifests = new ArrayList<>(old.manifests());
         manifests.add(manifest);
         return new SpecBuilder()
-                .component(new ComponentSpec(
-                        old.name(),
-                        old.tiers(),
-                        old.replicas(),
-                        old.request(),
-                        old.affinity(),
-                        old.connectivity(),
-                        manifests))
+                .component(ComponentSpec.builder(old.name(), old.replicas(), old.request())
+                        .tiers(old.tiers())
+                        .affinity(old.affinity())
+                        .connectivity(old.connectivity())
+                        .manifests(manifests)
+                        .build())
                 .only(Objective.energy);
     }
 }

@@ -21,7 +21,9 @@ class ClusterStoreTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
 
     private final ClusterStore book = new ClusterStore(
-            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5, new SiblingGate(Duration.ZERO));
+            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5), cluster -> false),
+            5,
+            new SiblingGate(Duration.ZERO));
 
     @Test
     void dropsOnlyReportsOfGoneCopies() {
@@ -62,20 +64,27 @@ class ClusterStoreTest {
 
     private void beats(long first, long last) {
         for (long sequence = first; sequence <= last; sequence++) {
-            Heartbeat heartbeat = new Heartbeat(1_000, true, false);
-            book.report(new LeadInput.ReportRead("fog-1", Report.of("inc", sequence, heartbeat)));
+            Heartbeat heartbeat = Heartbeat.builder(1_000).build();
+            book.report(LeadInput.ReportRead.fresh("fog-1", Report.of("inc", sequence, heartbeat)));
         }
     }
 
     private void says(long sequence, CopyCondition condition) {
-        ComponentReport report = new ComponentReport(WEB, new Stamp(1, sequence), 1, condition, true, 1, 1, null, null);
-        book.report(new LeadInput.ReportRead("fog-1", Report.of("inc", sequence, report)));
+        ComponentReport report = ComponentReport.builder(WEB, new Stamp(1, sequence), 1, condition)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
+        book.report(LeadInput.ReportRead.fresh("fog-1", Report.of("inc", sequence, report)));
     }
 
     @Test
     void plansNothingForAReportThatChangesOnlyPods() {
-        ComponentReport serves =
-                new ComponentReport(WEB, new Stamp(1, 1), 1, CopyCondition.Available, true, 1, 1, null, null);
+        ComponentReport serves = ComponentReport.builder(WEB, new Stamp(1, 1), 1, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
         CopyDetails otherPods = new CopyDetails(List.of(), 0, List.of(), 3, 0);
 
         assertThat(read("first", 1, serves.withDetails(CopyDetails.NONE))).isEqualTo(ClusterStore.Change.Copy);
@@ -87,6 +96,6 @@ class ClusterStoreTest {
     }
 
     private ClusterStore.Change read(String incarnation, long sequence, ComponentReport report) {
-        return book.report(new LeadInput.ReportRead("fog-1", Report.of(incarnation, sequence, report)));
+        return book.report(LeadInput.ReportRead.fresh("fog-1", Report.of(incarnation, sequence, report)));
     }
 }

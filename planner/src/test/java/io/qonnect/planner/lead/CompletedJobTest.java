@@ -160,16 +160,14 @@ class CompletedJobTest {
 
     private static ComponentSpec with(List<JsonNode> manifests) {
         ComponentSpec old = front();
-        return new ComponentSpec(
-                old.name(),
-                old.tiers(),
-                old.replicas(),
-                old.request(),
-                old.largestPod(),
-                old.requestOnce(),
-                old.affinity(),
-                old.connectivity(),
-                manifests);
+        return ComponentSpec.builder(old.name(), old.replicas(), old.request())
+                .tiers(old.tiers())
+                .largestPod(old.largestPod())
+                .requestOnce(old.requestOnce())
+                .affinity(old.affinity())
+                .connectivity(old.connectivity())
+                .manifests(manifests)
+                .build();
     }
 
     /**

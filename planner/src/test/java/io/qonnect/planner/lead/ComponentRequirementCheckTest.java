@@ -11,6 +11,7 @@ import io.qonnect.kb.application.ExternalEndpoint;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -35,10 +36,10 @@ class ComponentRequirementCheckTest {
     private static final String CAMEL = "camel.apache.org/v1";
     private static final Map<String, List<String>> KINDS =
             Map.of(CAMEL, List.of("Integration", "Kamelet", "Pipe"), "keda.sh/v1alpha1", List.of("ScaledObject"));
-    private static final ServedApi PLAIN = new ServedApi("v1.34.3", Map.of(), List.of(), null);
-    private static final ServedApi DEFINITIONS_ONLY = new ServedApi("v1.34.3", KINDS, List.of(), null);
+    private static final ServedApi PLAIN = new ServedApi("v1.34.3", Map.of(), List.of(), null, null);
+    private static final ServedApi DEFINITIONS_ONLY = new ServedApi("v1.34.3", KINDS, List.of(), null, null);
     private static final ServedApi FENCED =
-            new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.CAMEL_K_WATCHDOG), List.of());
+            new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.CAMEL_K_WATCHDOG), List.of(), null);
     private static final String TIMER = "flows: [{from: {uri: 'timer:tick', steps: [{to: 'log:tick'}]}}]";
 
     private static final BuiltImage IMAGE =
@@ -52,13 +53,17 @@ class ComponentRequirementCheckTest {
     }
 
     private static ServedApi camel(String... kamelets) {
-        return new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K), List.of(kamelets));
+        return new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K), List.of(kamelets), null);
     }
 
     private void reports(String cluster, ServedApi api) {
         lead.report(
                 cluster,
-                Report.of(lead.incarnation(cluster), lead.next(cluster), new Heartbeat(200, true, false), api));
+                Report.of(
+                        lead.incarnation(cluster),
+                        lead.next(cluster),
+                        Heartbeat.builder(200).build(),
+                        api));
         lead.drain();
     }
 
@@ -99,7 +104,7 @@ class ComponentRequirementCheckTest {
         assertThat(lead.decision().pending().get(0).message())
                 .contains("3 clusters lack a kind of object", "a does not serve Widget of example.org/v1.");
 
-        reports("b", new ServedApi("v1.34.3", Map.of("example.org/v1", List.of("Widget"))));
+        reports("b", TestRecords.servedApi("v1.34.3", Map.of("example.org/v1", List.of("Widget"))));
         assertThat(lead.states()).containsExactly("web@b:Preparing");
     }
 
@@ -136,7 +141,7 @@ class ComponentRequirementCheckTest {
     @Test
     void needsKedaForItsTrait() {
         reports("a", camel());
-        reports("b", new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.KEDA), List.of()));
+        reports("b", new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.KEDA), List.of(), null));
 
         publish(object(CAMEL, "Integration", "tick", TIMER + ", traits: {keda: {enabled: true}}"));
 
@@ -146,7 +151,7 @@ class ComponentRequirementCheckTest {
     @Test
     void findsTheTraitsOfAnOlderPipe() {
         reports("a", camel());
-        reports("b", new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.KEDA), List.of()));
+        reports("b", new ServedApi("v1.34.3", KINDS, List.of(ServedApi.CAMEL_K, ServedApi.KEDA), List.of(), null));
 
         publish(object(CAMEL, "Pipe", "tick", "integration: {traits: {keda: {enabled: true}}}"));
 
@@ -266,16 +271,11 @@ class ComponentRequirementCheckTest {
         Copy first = lead.the("web", "a");
         lead.report(
                 "a",
-                new ComponentReport(
-                                LeadFixture.APP.component("web"),
-                                first.stamp(),
-                                1,
-                                CopyCondition.Available,
-                                true,
-                                1,
-                                1,
-                                null,
-                                null)
-                        .withImages(List.of(IMAGE)));
+                ComponentReport.builder(LeadFixture.APP.component("web"), first.stamp(), 1, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .images(List.of(IMAGE))
+                        .build());
     }
 }

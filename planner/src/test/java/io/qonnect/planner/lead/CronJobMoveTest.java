@@ -15,6 +15,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.CronJobHandover;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
@@ -62,8 +63,7 @@ class CronJobMoveTest {
         JobWishes.reports(
                 lead,
                 cluster,
-                new BatchJobStatus(
-                        List.of(new BatchJobStatus.Schedule("bill", suspended, lastRun, CREATED)), List.of(runs)));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", suspended, lastRun, CREATED)), List.of(runs)));
     }
 
     private void passGrace() {
@@ -149,7 +149,7 @@ class CronJobMoveTest {
         JobWishes.reports(
                 lead,
                 "a",
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", false, LAST_RUN, CREATED)), List.of()));
         passGrace();
         assertThat(active()).isEmpty();
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Draining);
@@ -209,8 +209,8 @@ class CronJobMoveTest {
                 "a",
                 new BatchJobStatus(
                         List.of(
-                                new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED),
-                                new BatchJobStatus.Schedule("poll", true, LAST_RUN, CREATED)),
+                                TestRecords.schedule("bill", true, LAST_RUN, CREATED),
+                                TestRecords.schedule("poll", true, LAST_RUN, CREATED)),
                         List.of(RUN)));
 
         assertThat(lead.the("front", "b").suspended()).containsExactly("bill");
@@ -334,7 +334,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "b",
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, null, CREATED)), List.of()));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", true, null, CREATED)), List.of()));
         reports("a", LAST_RUN, RUN);
         passGrace();
         assertThat(active()).isEmpty();
@@ -369,7 +369,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "b",
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, null, CREATED)), List.of()));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", true, null, CREATED)), List.of()));
         passGrace();
 
         assertThat(lead.the("back", "b").suspended()).containsExactly("bill");
@@ -406,7 +406,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "b",
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, null, CREATED)), List.of()));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", true, null, CREATED)), List.of()));
 
         Command command = commandOfA(output);
         assertThat(command.keep()).containsExactly("CronJob/bill");
@@ -441,7 +441,7 @@ class CronJobMoveTest {
         JsonNode bill = JobWishes.cronJob("bill", "Allow");
         ComponentSpec back = Bookinfo.component("back", Tier.edge).withManifests(List.of(bill));
         BatchJobStatus active =
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", false, LAST_RUN, CREATED)), List.of());
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", false, LAST_RUN, CREATED)), List.of());
         lead.wish(JobWishes.wish(1, bill));
         lead.sheet("front a=0.9 b=0.5");
         reports("a", LAST_RUN);
@@ -460,7 +460,7 @@ class CronJobMoveTest {
                 lead,
                 "back",
                 "a",
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", true, LAST_RUN, CREATED)), List.of()));
         lead.says("front", "a", CopyCondition.Gone);
 
         assertThat(lastRuns("b")).containsExactly(Map.entry("bill", LAST_RUN));
@@ -507,7 +507,7 @@ class CronJobMoveTest {
         lead.cluster("a");
         lead.cluster("b");
         BatchJobStatus ended =
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED)), List.of());
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", true, LAST_RUN, CREATED)), List.of());
         lead.wish(ShopWishes.wish(
                 ShopWishes.one()
                         .component(Bookinfo.component("back", Tier.edge)
@@ -515,17 +515,10 @@ class CronJobMoveTest {
                 1));
         lead.report(
                 "a",
-                new ComponentReport(
-                                LeadFixture.APP.component("front"),
-                                new Stamp(1, 1),
-                                1,
-                                CopyCondition.Gone,
-                                true,
-                                0,
-                                0,
-                                null,
-                                null)
-                        .withWork(ended));
+                ComponentReport.builder(LeadFixture.APP.component("front"), new Stamp(1, 1), 1, CopyCondition.Gone)
+                        .podsScheduled(true)
+                        .work(ended)
+                        .build());
 
         lead.sheet("back b=0.9", "front a=0.9");
 
@@ -635,7 +628,7 @@ class CronJobMoveTest {
         ComponentSpec front =
                 JobWishes.wish(1, paused).wanted().orElseThrow().components().get(0);
         Copy resumed = Copy.builder("front", "b", CopyState.Serving, new Stamp(5, 9))
-                .schedules(new CronJobHandover(List.of(), Map.of("bill", LAST_RUN), null))
+                .schedules(new CronJobHandover(List.of(), Map.of("bill", LAST_RUN), null, List.of()))
                 .build();
 
         assertThat(CommandRenderer.run(LeadFixture.APP, resumed, front, false).objects())
@@ -656,7 +649,7 @@ class CronJobMoveTest {
                 lead,
                 "old",
                 "a",
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", false, LAST_RUN, CREATED)), List.of()));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", false, LAST_RUN, CREATED)), List.of()));
         lead.wish(JobWishes.wish(2, bill));
         lead.sheet("front b=0.9 a=NotInAffinity");
         lead.wish(JobWishes.wish(3, bill));
@@ -666,7 +659,7 @@ class CronJobMoveTest {
                 lead,
                 "old",
                 "a",
-                new BatchJobStatus(List.of(new BatchJobStatus.Schedule("bill", true, LAST_RUN, CREATED)), List.of()));
+                new BatchJobStatus(List.of(TestRecords.schedule("bill", true, LAST_RUN, CREATED)), List.of()));
 
         lead.says("front", "b", CopyCondition.Gone);
 

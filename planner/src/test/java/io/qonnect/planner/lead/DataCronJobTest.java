@@ -9,6 +9,7 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.data.Transfer.Step;
 import io.qonnect.kb.decision.CronJobHandover;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.CopyCondition;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DataCronJobTest {
     private static final Instant CREATED = Instant.parse("2025-03-01T12:00:00Z");
     private static final Instant LAST_RUN = Instant.parse("2025-03-04T03:00:00Z");
-    private static final BatchJobStatus.Schedule HAS_RUN = new BatchJobStatus.Schedule("dump", true, LAST_RUN, CREATED);
+    private static final BatchJobStatus.Schedule HAS_RUN = TestRecords.schedule("dump", true, LAST_RUN, CREATED);
     private static final BatchJobStatus.Run RUN = new BatchJobStatus.Run("dump-1", "dump", null, false);
 
     private final DataLead db = new DataLead();
@@ -34,7 +35,7 @@ class DataCronJobTest {
     void beginMove() {
         shop.publish(
                 spec("", DataLead.withService("", cronJob("dump", "schedule: '@daily'", "db-data"))), DataLead.SHEET);
-        sourceHas(new BatchJobStatus.Schedule("dump", false, null, CREATED));
+        sourceHas(TestRecords.schedule("dump", false, null, CREATED));
         db.runs("db", "a", 1);
         db.drain("a");
     }
@@ -132,7 +133,7 @@ class DataCronJobTest {
         sourceHas(HAS_RUN);
         giveUpIn(step);
         // a CronJob that was created again knows of no run
-        sourceHas(new BatchJobStatus.Schedule("dump", true, null, LAST_RUN.plusSeconds(600)));
+        sourceHas(TestRecords.schedule("dump", true, null, LAST_RUN.plusSeconds(600)));
         db.runs("db", "a", 1);
 
         assertContinues("a", LAST_RUN);
@@ -140,7 +141,7 @@ class DataCronJobTest {
 
     @Test
     void aFirstRunIsNotSkipped() {
-        sourceHas(new BatchJobStatus.Schedule("dump", true, null, CREATED));
+        sourceHas(TestRecords.schedule("dump", true, null, CREATED));
         db.arrive();
 
         assertContinues("b", CREATED);

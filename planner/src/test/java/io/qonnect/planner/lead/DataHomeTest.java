@@ -37,9 +37,11 @@ class DataHomeTest {
     private void reports(String cluster, CopyCondition condition, DataState state, long stay) {
         shop.lead.report(
                 cluster,
-                new ComponentReport(
-                                LeadFixture.APP.component("db"), new Stamp(1, 7), 1, condition, true, 0, 1, null, null)
-                        .withData(new DataReport(state, stay, null, null, null, null)));
+                ComponentReport.builder(LeadFixture.APP.component("db"), new Stamp(1, 7), 1, condition)
+                        .podsScheduled(true)
+                        .wantedReplicas(1)
+                        .data(new DataReport(state, stay, null, null, null, null))
+                        .build());
     }
 
     @ParameterizedTest
@@ -88,7 +90,9 @@ class DataHomeTest {
     @Test
     void startsAfreshWhileTheDataOfADeletedApplicationIsStillReported() {
         db.serve();
-        shop.publish(new Wish(LeadFixture.APP, 2, ApplicationSpecHasher.DELETED, true, null));
+        shop.publish(Wish.builder(LeadFixture.APP, 2, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .build());
         shop.lead.drain();
 
         shop.publish(DataLead.database("placement: {clusterAffinity: {exclude: [a]}}"), "db b=0.5 a=Excluded");

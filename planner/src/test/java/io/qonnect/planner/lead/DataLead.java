@@ -74,7 +74,11 @@ final class DataLead {
                 support);
         lead.report(
                 cluster,
-                Report.of(lead.incarnation(cluster), lead.next(cluster), new Heartbeat(250, true, false), api));
+                Report.of(
+                        lead.incarnation(cluster),
+                        lead.next(cluster),
+                        Heartbeat.builder(250).build(),
+                        api));
         lead.drain();
     }
 
@@ -182,7 +186,7 @@ final class DataLead {
 
     void resume() {
         shop.lead.give(new LeadInput.ResumeRequested(
-                LeadFixture.APP, shop.lead.decision().stamp()));
+                LeadFixture.APP, shop.lead.decision().stamp(), null));
         shop.lead.drain();
     }
 

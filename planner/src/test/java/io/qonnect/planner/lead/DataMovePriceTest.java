@@ -14,6 +14,7 @@ import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -43,11 +44,15 @@ class DataMovePriceTest {
     /** Starts a database of two cores in a, where it costs 1 EUR/h. In b it costs 1.50 EUR/h. */
     private void start(String settings, @Nullable Long bytes, String... valuesOfA) {
         fixture.cluster("a", "cost.node=2 EUR/h").cluster("a", valuesOfA).cluster("b", "cost.node=3 EUR/h");
-        ServedApi api = new ServedApi("v1.34.3", Map.of()).withData(new DataSupport(List.of("standard"), true));
+        ServedApi api = TestRecords.servedApi("v1.34.3", Map.of()).withData(new DataSupport(List.of("standard"), true));
         for (String cluster : List.of("a", "b")) {
             lead.report(
                     cluster,
-                    Report.of(lead.incarnation(cluster), lead.next(cluster), new Heartbeat(200, true, false), api));
+                    Report.of(
+                            lead.incarnation(cluster),
+                            lead.next(cluster),
+                            Heartbeat.builder(200).build(),
+                            api));
         }
         String db = statefulSet("db").replace("cpu: 100m", "cpu: 2");
         fixture.publish(TrafficFixture.byCost(spec("", component("db", "data: {store: keys, " + settings + "}", db))
@@ -64,17 +69,16 @@ class DataMovePriceTest {
             Copy copy = lead.the("db", "a");
             lead.report(
                     "a",
-                    new ComponentReport(
+                    ComponentReport.builder(
                                     LeadFixture.APP.component("db"),
                                     copy.stamp(),
                                     copy.generation(),
-                                    CopyCondition.Available,
-                                    true,
-                                    1,
-                                    1,
-                                    null,
-                                    null)
-                            .withData(new DataReport(DataState.Current, 1, bytes, null, null, null)));
+                                    CopyCondition.Available)
+                            .podsScheduled(true)
+                            .readyReplicas(1)
+                            .wantedReplicas(1)
+                            .data(new DataReport(DataState.Current, 1, bytes, null, null, null))
+                            .build());
             fixture.rescore();
         }
     }

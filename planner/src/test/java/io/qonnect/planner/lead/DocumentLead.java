@@ -11,7 +11,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Pause;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.record.Json;
@@ -64,17 +64,13 @@ final class DocumentLead {
         int ready = condition == CopyCondition.Available ? 1 : 0;
         lead.report(
                 cluster,
-                change.apply(new ComponentReport(
-                                LeadFixture.APP.component(component),
-                                copy.stamp(),
-                                copy.generation(),
-                                condition,
-                                true,
-                                ready,
-                                1,
-                                null,
-                                null)
-                        .withWork(work.getOrDefault(cluster, BatchJobStatus.NONE))));
+                change.apply(ComponentReport.builder(
+                                LeadFixture.APP.component(component), copy.stamp(), copy.generation(), condition)
+                        .podsScheduled(true)
+                        .readyReplicas(ready)
+                        .wantedReplicas(1)
+                        .work(work.getOrDefault(cluster, BatchJobStatus.NONE))
+                        .build()));
     }
 
     /** Returns the command that a cluster gets for a component by the newest decision. */
@@ -132,8 +128,8 @@ final class DocumentLead {
     }
 
     static ClusterRegistration connected(ClusterRegistration open) {
-        return open.withConnectivity(
-                new Connectivity(ConnectivityDriverType.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, Map.of()));
+        return open.withConnectivity(TestRecords.connectivity(
+                ConnectivityDriverType.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, Map.of()));
     }
 
     /** Lets the agents carry out the commands for one component, without letting time pass. */

@@ -198,7 +198,7 @@ class DrainTest {
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending().get(0).message()).isEqualTo(LEFT_ALONE);
 
-        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp(), null));
         lead.drain();
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
         lead.settle();

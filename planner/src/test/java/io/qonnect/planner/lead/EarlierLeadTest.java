@@ -109,7 +109,7 @@ class EarlierLeadTest {
 
     @Test
     void givesLeaseUpWhenItWasElectedBeforeReadingNewerRecord() {
-        InputArrival arrival = new InputArrival(now, Instant.EPOCH);
+        InputArrival arrival = InputArrival.untraced(now, Instant.EPOCH);
         List<LeadEffect> barrier = core.handle(arrival, new LeadInput.TermGranted(2, "second"));
         give(new LeadInput.LeaseRenewed(Long.MAX_VALUE));
         give(new LeadInput.SharedCaughtUp());
@@ -144,11 +144,12 @@ class EarlierLeadTest {
 
     private void read(Decision decision) {
         log.add(decision);
-        give(new LeadInput.DecisionRead(log.size() - 1, decision));
+        give(LeadInput.DecisionRead.of(log.size() - 1, decision));
     }
 
     private void give(LeadInput input) {
-        core.handle(new InputArrival(now, Instant.EPOCH.plusNanos(now)), input).forEach(this::carryOut);
+        core.handle(InputArrival.untraced(now, Instant.EPOCH.plusNanos(now)), input)
+                .forEach(this::carryOut);
     }
 
     private void carryOut(LeadEffect effect) {

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.ScoreSheet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,10 +66,10 @@ class ElasticClusterTest {
             AppKey key = AppKey.parse("app-" + i);
             keys.add(key);
             lead.give(new LeadInput.WishRead(0, ShopWishes.one(500).wish(key, 1)));
-            ComponentScores scores = new ComponentScores(
-                    "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-            lead.give(
-                    new LeadInput.SheetRead(new ScoreSheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+            ComponentScores scores = ComponentScores.withoutOffers(
+                    "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+            lead.give(new LeadInput.SheetRead(
+                    TestRecords.sheet(key, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         }
         lead.drain();
         assertThat(lead.log.stream().filter(d -> keys.contains(d.application())).flatMap(d -> d.copies().stream()))

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.PendingComponent;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.planner.output.OutputReconciler;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ class EntrySecretTest {
     void connect() {
         Stream.of("a", "b")
                 .forEach(cluster -> lead.declare(
-                        cluster, open -> open.withConnectivity(new Connectivity(null, "one", null, Map.of()))));
+                        cluster, open -> open.withConnectivity(TestRecords.connectivity(null, "one", null, Map.of()))));
     }
 
     @Test

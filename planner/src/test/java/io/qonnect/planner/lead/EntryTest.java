@@ -12,6 +12,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.render.CommandRenderer;
@@ -316,7 +317,7 @@ class EntryTest {
     }
 
     private static Connectivity oneNetwork() {
-        return new Connectivity(null, "one", null, Map.of());
+        return TestRecords.connectivity(null, "one", null, Map.of());
     }
 
     /** Returns the clusters whose command has an Ingress that external-dns does not ignore. */

@@ -93,7 +93,9 @@ class FailedReplacementTest {
         lead.settle();
 
         ClusterStore clusters = new ClusterStore(
-                new ClusterLivenessTracker(lead.settings.liveness()), 1, new SiblingGate(Duration.ZERO));
+                new ClusterLivenessTracker(lead.settings.liveness(), cluster -> false),
+                1,
+                new SiblingGate(Duration.ZERO));
 
         assertThat(IncomingCopyCounter.of(lead.decision(), Map.of(), clusters)).isEmpty();
     }
@@ -164,18 +166,16 @@ class FailedReplacementTest {
         lead.sheet("front d=0.9", "back b=0.9 a=0.5 c=0.1");
         lead.report(
                 "b",
-                new ComponentReport(
+                ComponentReport.builder(
                                 LeadFixture.APP.component("back"),
                                 lead.the("back", "b").stamp(),
                                 generation,
-                                CopyCondition.Failed,
-                                true,
-                                0,
-                                1,
-                                null,
-                                null)
-                        .withNotes(List.of(new ObjectNote(
-                                ObjectNote.Kind.FieldChanged, "Deployment/back", "it was scaled by hand"))));
+                                CopyCondition.Failed)
+                        .podsScheduled(true)
+                        .wantedReplicas(1)
+                        .notes(List.of(new ObjectNote(
+                                ObjectNote.Kind.FieldChanged, "Deployment/back", "it was scaled by hand")))
+                        .build());
         lead.pass(lead.lostAfter().minus(lead.suspectedAfter()).plusMillis(100));
         assertThat(lead.states()).contains("back@a:Stranded", "back@b:Serving");
     }

@@ -250,7 +250,7 @@ class FailingCopyTest {
     void retriesGivenUpComponentOnResume() {
         leftAlone();
 
-        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp(), null));
         lead.drain();
 
         assertThat(lead.states()).containsExactly("front@a:Serving", "front@b:Preparing");
@@ -267,7 +267,7 @@ class FailingCopyTest {
         assertThat(lead.states()).containsExactly("front@b:Serving");
         assertThat(lead.decision().failures()).containsOnlyKeys("front");
 
-        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp(), null));
         lead.drain();
         assertThat(lead.states()).containsExactly("front@a:Preparing", "front@b:Serving");
         assertThat(lead.decision().failures()).isEmpty();
@@ -294,7 +294,7 @@ class FailingCopyTest {
         leftAlone();
         int decisions = lead.log.size();
 
-        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, new Stamp(1, 1)));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, new Stamp(1, 1), null));
         lead.drain();
 
         assertThat(lead.log).hasSize(decisions);
@@ -306,8 +306,8 @@ class FailingCopyTest {
     void newLeadCarriesOutAResumeWhetherItReadsTheOrderOrTheDecisionsFirst(boolean orderFirst) {
         leftAlone();
         lead.endTerm();
-        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
-        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, new Stamp(1, 1)));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp(), null));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, new Stamp(1, 1), null));
 
         LeadFixture next = new LeadFixture(lead, record -> orderFirst);
         next.pass(Duration.ofSeconds(3));
@@ -318,7 +318,7 @@ class FailingCopyTest {
     @Test
     void newLeadDoesNotRepeatAResumeThatWasCarriedOut() {
         leftAlone();
-        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(LeadFixture.APP, lead.decision().stamp(), null));
         lead.drain();
         lead.says("front", "b", CopyCondition.Failed);
 

@@ -186,7 +186,7 @@ class HandoverTest {
     @Test
     void leavesDataBehindWhenItsNewComponentExcludesTheCluster() {
         serve(spec(component("old", claim("data"))), "old a=0.9 b=0.5");
-        ClusterAffinity notA = new ClusterAffinity(List.of(), Map.of(), List.of("a"));
+        ClusterAffinity notA = ClusterAffinity.of(List.of(), Map.of(), List.of("a"));
 
         publish(spec(component("db", notA, List.of(claim("data")))), "db b=0.9 a=NotInAffinity");
         lead.lasts("db", "b");
@@ -250,7 +250,7 @@ class HandoverTest {
         serve(spec(component("old", claim("data"), deployment("web"))), "old a=0.9 b=0.5");
         lead.silence("a");
         lead.pass(lead.lostAfter());
-        ClusterAffinity notA = new ClusterAffinity(List.of(), Map.of(), List.of("a"));
+        ClusterAffinity notA = ClusterAffinity.of(List.of(), Map.of(), List.of("a"));
         publish(
                 spec(component("db", notA, List.of(claim("data"))), component("web", deployment("web"))),
                 "db b=0.9 a=NotInAffinity",
@@ -340,7 +340,10 @@ class HandoverTest {
     void releasesTheCopiesOfAnOrphanedApplication() {
         serve(spec(component("db", claim("data"))), "db a=0.9 b=0.5");
 
-        lead.wish(new Wish(LeadFixture.APP, ++generation, ApplicationSpecHasher.DELETED, true, null, true));
+        lead.wish(Wish.builder(LeadFixture.APP, ++generation, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .orphan(true)
+                .build());
         lead.drain();
 
         Command command = CopyCommandRenderer.retire(
@@ -367,7 +370,7 @@ class HandoverTest {
         lead.pass(lead.lostAfter());
         lead.sheet("old a=0.9", "web a=NotInAffinity b=NotReady");
         publish(spec(component("web", claim("data"), deployment("web"))), "web a=0.9 b=NotReady");
-        ClusterAffinity notInA = new ClusterAffinity(List.of(), Map.of(), List.of("a"));
+        ClusterAffinity notInA = ClusterAffinity.of(List.of(), Map.of(), List.of("a"));
         lead.wish(ShopWishes.wish(
                 spec(component("web", notInA, List.of(claim("data"), deployment("web")))), ++generation));
 

@@ -21,14 +21,12 @@ class InitialReplicaCalculatorTest {
         ComponentSpec plain = StartDeadlineCalculatorTest.front("{}");
         List<JsonNode> manifests = new ArrayList<>(plain.manifests());
         manifests.add(Json.mapper().createObjectNode().put("kind", beside));
-        ComponentSpec front = new ComponentSpec(
-                plain.name(),
-                plain.tiers(),
-                plain.replicas(),
-                plain.request(),
-                plain.affinity(),
-                plain.connectivity(),
-                manifests);
+        ComponentSpec front = ComponentSpec.builder(plain.name(), plain.replicas(), plain.request())
+                .tiers(plain.tiers())
+                .affinity(plain.affinity())
+                .connectivity(plain.connectivity())
+                .manifests(manifests)
+                .build();
         lead.cluster("a");
         lead.cluster("b");
         lead.wish(ShopWishes.wish(new SpecBuilder().component(front).only(Objective.energy), 1));
@@ -60,17 +58,16 @@ class InitialReplicaCalculatorTest {
 
         lead.report(
                 "b",
-                new ComponentReport(
+                ComponentReport.builder(
                                 LeadFixture.APP.component("front"),
                                 copy.stamp(),
                                 copy.generation(),
-                                CopyCondition.Available,
-                                true,
-                                2,
-                                2,
-                                null,
-                                null)
-                        .withRequests(copy.request()));
+                                CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(2)
+                        .wantedReplicas(2)
+                        .requests(copy.request())
+                        .build());
 
         assertThat(lead.decision().scaled("front")).isEqualTo(copy.request());
     }

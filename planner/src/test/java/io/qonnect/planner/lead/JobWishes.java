@@ -53,16 +53,12 @@ public final class JobWishes {
         CopyCondition condition = copy.state().runs() ? CopyCondition.Available : CopyCondition.Gone;
         lead.report(
                 cluster,
-                new ComponentReport(
-                                LeadFixture.APP.component(component),
-                                copy.stamp(),
-                                copy.generation(),
-                                condition,
-                                true,
-                                1,
-                                1,
-                                null,
-                                null)
-                        .withWork(work));
+                ComponentReport.builder(
+                                LeadFixture.APP.component(component), copy.stamp(), copy.generation(), condition)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .work(work)
+                        .build());
     }
 }

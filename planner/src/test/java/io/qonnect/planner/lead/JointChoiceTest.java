@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Objective;
@@ -18,14 +17,12 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
-import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -210,16 +207,16 @@ class JointChoiceTest {
     /** Delivers a sheet that lists only one of the feasible clusters of the component back. */
     private void page(long offset, String listed, int feasible) {
         List<ComponentScores> scores = List.of(
-                new ComponentScores(
-                        "front", List.of(new CandidateCluster("a", 1, 0, List.of())), 1, Map.of(), List.of()),
-                new ComponentScores(
+                ComponentScores.withoutOffers(
+                        "front", List.of(TestRecords.candidate("a", 1, 0, List.of())), 1, Map.of(), List.of()),
+                ComponentScores.withoutOffers(
                         "back",
-                        List.of(new CandidateCluster(listed, 0.5, 0, List.of())),
+                        List.of(TestRecords.candidate(listed, 0.5, 0, List.of())),
                         feasible,
                         Map.of(),
                         List.of()));
         lead.give(new LeadInput.SheetRead(
-                new ScoreSheet(LeadFixture.APP, 1, offset, RankingAlgorithm.Borda, false, scores)));
+                TestRecords.sheet(LeadFixture.APP, 1, offset, RankingAlgorithm.Borda, false, scores)));
         lead.drain();
     }
 
@@ -460,7 +457,7 @@ class JointChoiceTest {
     }
 
     private void declare(String cluster, Map<String, String> distances) {
-        lead.declare(cluster, open -> open.withConnectivity(new Connectivity(null, null, null, distances)));
+        lead.declare(cluster, open -> open.withConnectivity(TestRecords.connectivity(null, null, null, distances)));
     }
 
     /**
@@ -471,7 +468,7 @@ class JointChoiceTest {
         lead.declare(
                 cluster,
                 open -> open.withConnectivity(
-                        new Connectivity(ConnectivityDriverType.SERVICE, null, exposure, Map.of())));
+                        TestRecords.connectivity(ConnectivityDriverType.SERVICE, null, exposure, Map.of())));
     }
 
     /** Reports the distance from a to b. */
@@ -497,20 +494,17 @@ class JointChoiceTest {
     }
 
     private static ComponentSpec front(Dependency.@Nullable Limit limit) {
-        return component("front", List.of(new Dependency("back", "back", 9080, limit)));
+        return component("front", List.of(new Dependency("back", "back", 9080, limit, null)));
     }
 
     private static ComponentSpec component(String name, List<Dependency> dependencies, JsonNode... more) {
         List<JsonNode> manifests =
                 new ArrayList<>(Bookinfo.component(name, Tier.edge).manifests());
         manifests.addAll(List.of(more));
-        return new ComponentSpec(
-                name,
-                List.of(Tier.edge),
-                1,
-                new Resources(1_000, 0, 0, 1),
-                ClusterAffinity.ANY,
-                dependencies,
-                manifests);
+        return ComponentSpec.builder(name, 1, new Resources(1_000, 0, 0, 1))
+                .tiers(List.of(Tier.edge))
+                .connectivity(dependencies)
+                .manifests(manifests)
+                .build();
     }
 }

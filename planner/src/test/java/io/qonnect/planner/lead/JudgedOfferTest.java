@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
-import io.qonnect.kb.score.ScoreSheet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -32,21 +32,21 @@ class JudgedOfferTest {
 
     private void offers(String from, String... clusters) {
         List<CandidateCluster> candidates = List.of(
-                new CandidateCluster("b", 1, 0, List.of()),
-                new CandidateCluster("c", 0.5, 0, List.of()),
-                new CandidateCluster("a", 0.5, 0, List.of()));
+                TestRecords.candidate("b", 1, 0, List.of()),
+                TestRecords.candidate("c", 0.5, 0, List.of()),
+                TestRecords.candidate("a", 0.5, 0, List.of()));
         MoveProposals offers = new MoveProposals(
                 from,
                 Stream.of(clusters)
-                        .map(cluster -> new MoveProposals.Offer(cluster, 40))
+                        .map(cluster -> new MoveProposals.Offer(cluster, 40, null))
                         .toList(),
                 null);
         sheet(1, candidates, offers);
     }
 
     private void sheet(long generation, List<CandidateCluster> candidates, MoveProposals offers) {
-        ComponentScores scores = new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers);
-        lead.give(new LeadInput.SheetRead(new ScoreSheet(
+        ComponentScores scores = new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers, List.of());
+        lead.give(new LeadInput.SheetRead(TestRecords.sheet(
                 LeadFixture.APP, generation, ++profileOffset, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
     }
@@ -82,7 +82,7 @@ class JudgedOfferTest {
         lead.wish(ShopWishes.wish(ShopWishes.one(200), 2));
         sheet(
                 2,
-                List.of(new CandidateCluster("b", 1, 0, List.of()), new CandidateCluster("a", 0.5, 0, List.of())),
+                List.of(TestRecords.candidate("b", 1, 0, List.of()), TestRecords.candidate("a", 0.5, 0, List.of())),
                 proposals);
 
         assertThat(lead.states()).contains("front@b:Preparing");
@@ -93,9 +93,11 @@ class JudgedOfferTest {
 
     static Stream<MoveProposals> proposals() {
         return Stream.of(
-                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40)), null),
+                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40, null)), null),
                 new MoveProposals(
-                        "a", List.of(new MoveProposals.Offer("c", 60), new MoveProposals.Offer("b", 40)), null),
+                        "a",
+                        List.of(new MoveProposals.Offer("c", 60, null), new MoveProposals.Offer("b", 40, null)),
+                        null),
                 new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40, "moving 1 GiB")), null));
     }
 }

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +42,10 @@ class KeptCapacityTest {
 
     private void anotherWaits() {
         lead.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        lead.give(
-                new LeadInput.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        lead.give(new LeadInput.SheetRead(
+                TestRecords.sheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
         assertThat(copies(SECOND)).isEmpty();
     }
@@ -133,10 +132,10 @@ class KeptCapacityTest {
 
         lead.wish(ShopWishes.wish(ShopWishes.one(300).exclusive(), 3));
         lead.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(SECOND, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("b", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        lead.give(
-                new LeadInput.SheetRead(new ScoreSheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("b", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        lead.give(new LeadInput.SheetRead(
+                TestRecords.sheet(SECOND, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
 
         assertThat(copies(SECOND)).isEmpty();

@@ -2,7 +2,6 @@ package io.qonnect.planner.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.cluster.Resources;
@@ -10,6 +9,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
@@ -48,10 +48,12 @@ class LargeWishTest {
     private static ComponentSpec consumesAll(int i, int components) {
         List<Dependency> dependencies = IntStream.range(0, components)
                 .filter(other -> other != i)
-                .mapToObj(other -> new Dependency("c" + other, "c" + other, 80))
+                .mapToObj(other -> TestRecords.dependency("c" + other, "c" + other, 80))
                 .toList();
-        return new ComponentSpec(
-                "c" + i, List.of(Tier.edge), 1, Resources.ZERO, ClusterAffinity.ANY, dependencies, List.of());
+        return ComponentSpec.builder("c" + i, 1, Resources.ZERO)
+                .tiers(List.of(Tier.edge))
+                .connectivity(dependencies)
+                .build();
     }
 
     @Test
@@ -82,7 +84,7 @@ class LargeWishTest {
         Decision large = Decision.change(new Stamp(5, 1), "term", "system", Instant.EPOCH, "lead")
                 .application(LeadFixture.APP)
                 .generation(1)
-                .objects(List.of(new CopyObjects("front", "a", ids, List.of(), false)))
+                .objects(List.of(new CopyObjects("front", "a", ids, List.of(), List.of(), false)))
                 .build();
 
         assertThat(DecisionSizeCheck.sizeIfTooLarge(large)).isGreaterThan(DecisionSizeCheck.MAX_BYTES);

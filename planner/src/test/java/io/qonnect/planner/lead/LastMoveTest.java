@@ -55,7 +55,7 @@ class LastMoveTest {
         fixture.sheet("front a=0.9 b=0.5");
 
         assertThat(fixture.decision().at()).isAfter(placed);
-        assertThat(fixture.decision().moves()).containsEntry("front", new LastMove(placed, null, false));
+        assertThat(fixture.decision().moves()).containsEntry("front", new LastMove(placed, null, false, null));
     }
 
     @Test

@@ -11,7 +11,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.event.Event;
-import io.qonnect.kb.link.ServiceRoute;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -26,10 +26,10 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RescoreRequest;
-import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.seal.PublicSealingKey;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -129,7 +129,7 @@ public final class LeadFixture {
         profileOffset = dead.profileOffset;
         dead.records.stream().filter(first).forEach(this::giveOld);
         for (int i = 0; i < log.size(); i++) {
-            give(new LeadInput.DecisionRead(i, log.get(i)));
+            give(LeadInput.DecisionRead.of(i, log.get(i)));
         }
         drain();
         dead.records.stream().filter(first.negate()).forEach(this::giveOld);
@@ -208,11 +208,11 @@ public final class LeadFixture {
                 || input instanceof LeadInput.ReportRead) {
             records.add(input);
         }
-        for (LeadEffect effect : core.handle(new InputArrival(now, Instant.EPOCH.plusNanos(now)), input)) {
+        for (LeadEffect effect : core.handle(InputArrival.untraced(now, Instant.EPOCH.plusNanos(now)), input)) {
             if (effect instanceof LeadEffect.Append append && appends) {
                 log.add(append.decision());
                 give(new LeadInput.AppendAcked(append.decision().stamp(), log.size() - 1));
-                give(new LeadInput.DecisionRead(log.size() - 1, append.decision()));
+                give(LeadInput.DecisionRead.of(log.size() - 1, append.decision()));
             } else if (effect instanceof LeadEffect.EmitEvent emit) {
                 events.add(emit.event());
             } else if (effect instanceof LeadEffect.EndTerm end) {
@@ -247,8 +247,10 @@ public final class LeadFixture {
     void register(String name, @Nullable String gateway, boolean cordoned) {
         give(new LeadInput.RegistrationRead(
                 name,
-                new ClusterRegistration(
-                        name, Tier.edge, null, gateway, Map.of(), Map.of(), cordoned, false, false, Map.of())));
+                ClusterRegistration.builder(name, Tier.edge)
+                        .gatewayAddress(gateway)
+                        .cordoned(cordoned)
+                        .build()));
     }
 
     /** Changes the registration of a cluster. */
@@ -265,7 +267,12 @@ public final class LeadFixture {
     }
 
     void node(String cluster, Resources allocatable, Resources requested) {
-        node(cluster, new NodeReport("node-1", true, true, true, allocatable, requested, Map.of(), Map.of()));
+        node(
+                cluster,
+                NodeReport.builder("node-1")
+                        .allocatable(allocatable)
+                        .requested(requested)
+                        .build());
     }
 
     /** Reports the round trips that the agent of a cluster measured to other clusters. */
@@ -276,14 +283,26 @@ public final class LeadFixture {
 
     /** Marks the only node of a cluster as not ready. */
     void failNode(String cluster) {
-        node(cluster, new NodeReport("node-1", true, false, true, NODE, Resources.ZERO, Map.of(), Map.of()));
+        node(
+                cluster,
+                NodeReport.builder("node-1")
+                        .ready(false)
+                        .allocatable(NODE)
+                        .requested(Resources.ZERO)
+                        .build());
     }
 
     /** Removes the only node of a cluster. */
     void removeNode(String cluster) {
         node(
                 cluster,
-                new NodeReport("node-1", false, false, false, Resources.ZERO, Resources.ZERO, Map.of(), Map.of()));
+                NodeReport.builder("node-1")
+                        .present(false)
+                        .ready(false)
+                        .schedulable(false)
+                        .allocatable(Resources.ZERO)
+                        .requested(Resources.ZERO)
+                        .build());
     }
 
     private void node(String cluster, NodeReport node) {
@@ -321,13 +340,13 @@ public final class LeadFixture {
     /** Reports that a cluster routes the calls for a component to another cluster. */
     void routes(String cluster, String component, String to) {
         LinkReport body = new LinkReport(
-                APP, List.of(new ServiceRoute(component, component, to, "pod addresses")), Map.of(), null);
+                APP, List.of(TestRecords.route(component, component, to, "pod addresses")), Map.of(), null);
         report(cluster, Report.of(incarnation(cluster), next(cluster), body));
         drain();
     }
 
     public void report(String cluster, Report report) {
-        give(new LeadInput.ReportRead(cluster, report));
+        give(LeadInput.ReportRead.fresh(cluster, report));
     }
 
     public String incarnation(String cluster) {
@@ -365,13 +384,13 @@ public final class LeadFixture {
                     rejections.add(new ClusterRejection(pair[0], pair[1], pair[0] + " is out: " + pair[1]));
                     reasons.merge(pair[1], 1, Integer::sum);
                 } else {
-                    candidates.add(new CandidateCluster(pair[0], Double.parseDouble(pair[1]), 0, List.of()));
+                    candidates.add(TestRecords.candidate(pair[0], Double.parseDouble(pair[1]), 0, List.of()));
                 }
             }
-            components.add(new ComponentScores(parts[0], candidates, candidates.size(), reasons, rejections));
+            components.add(ComponentScores.withoutOffers(parts[0], candidates, candidates.size(), reasons, rejections));
         }
         give(new LeadInput.SheetRead(
-                new ScoreSheet(APP, generation(), ++profileOffset, RankingAlgorithm.Borda, false, components)));
+                TestRecords.sheet(APP, generation(), ++profileOffset, RankingAlgorithm.Borda, false, components)));
         drain();
     }
 
@@ -381,8 +400,17 @@ public final class LeadFixture {
         if (spec == null) {
             throw new IllegalStateException("no wish was given");
         }
-        give(new LeadInput.SheetRead(Scorer.score(
-                new ScoreRequest(APP, generation(), spec, List.of(profiles), ++profileOffset, Map.of(), Map.of()))));
+        give(new LeadInput.SheetRead(Scorer.score(new ScoreRequest(
+                APP,
+                generation(),
+                spec,
+                List.of(profiles),
+                ++profileOffset,
+                Map.of(),
+                Map.of(),
+                ScoringTimeContext.at(Instant.EPOCH),
+                Map.of(),
+                Map.of()))));
         drain();
     }
 
@@ -462,7 +490,12 @@ public final class LeadFixture {
     /** Shuts the agent down cleanly, which its last heartbeat announces. */
     void stopAgent(String cluster) {
         beating.remove(cluster);
-        report(cluster, Report.of(incarnation(cluster), next(cluster), new Heartbeat(250, true, true)));
+        report(
+                cluster,
+                Report.of(
+                        incarnation(cluster),
+                        next(cluster),
+                        Heartbeat.builder(250).stopping(true).build()));
     }
 
     /** Keeps the agent running while its API server does not answer. */
@@ -528,16 +561,10 @@ public final class LeadFixture {
         Stamp stamp = the(component, cluster).stamp();
         report(
                 cluster,
-                new ComponentReport(
-                        APP.component(component),
-                        stamp,
-                        generation(),
-                        CopyCondition.Failed,
-                        false,
-                        0,
-                        0,
-                        "Refused",
-                        message));
+                ComponentReport.builder(APP.component(component), stamp, generation(), CopyCondition.Failed)
+                        .reason("Refused")
+                        .message(message)
+                        .build());
     }
 
     private ComponentReport body(
@@ -548,8 +575,13 @@ public final class LeadFixture {
             @Nullable String reason,
             @Nullable String message) {
         Stamp stamp = the(component, cluster).stamp();
-        return new ComponentReport(
-                APP.component(component), stamp, generation(), condition, true, ready, 2, reason, message);
+        return ComponentReport.builder(APP.component(component), stamp, generation(), condition)
+                .podsScheduled(true)
+                .readyReplicas(ready)
+                .wantedReplicas(2)
+                .reason(reason)
+                .message(message)
+                .build();
     }
 
     public void report(String cluster, ComponentReport body) {
@@ -564,16 +596,12 @@ public final class LeadFixture {
 
     /** Reports a copy of any application at the given stamp. */
     void saysAt(ComponentKey component, String cluster, Stamp stamp, CopyCondition condition) {
-        ComponentReport body = new ComponentReport(
-                component,
-                stamp,
-                generation(),
-                condition,
-                condition == CopyCondition.Available,
-                condition == CopyCondition.Available ? 1 : 0,
-                1,
-                null,
-                condition == CopyCondition.Failed ? "the roll-out failed" : null);
+        ComponentReport body = ComponentReport.builder(component, stamp, generation(), condition)
+                .podsScheduled(condition == CopyCondition.Available)
+                .readyReplicas(condition == CopyCondition.Available ? 1 : 0)
+                .wantedReplicas(1)
+                .message(condition == CopyCondition.Failed ? "the roll-out failed" : null)
+                .build();
         report(cluster, Report.of(incarnation(cluster), next(cluster), body));
         drain();
     }
@@ -585,8 +613,9 @@ public final class LeadFixture {
 
     /** Reports a copy of any application as completed. */
     void completes(ComponentKey component, String cluster, Stamp stamp) {
-        ComponentReport body =
-                new ComponentReport(component, stamp, generation(), CopyCondition.Available, true, 0, 0, null, null);
+        ComponentReport body = ComponentReport.builder(component, stamp, generation(), CopyCondition.Available)
+                .podsScheduled(true)
+                .build();
         report(cluster, Report.of(incarnation(cluster), next(cluster), body.complete()));
         drain();
     }
@@ -594,8 +623,9 @@ public final class LeadFixture {
     /** Reports the copy as Gone, with the named volume claims left behind. */
     public void leaves(String component, String cluster, String claims) {
         Stamp stamp = the(component, cluster).stamp();
-        ComponentReport body = new ComponentReport(
-                APP.component(component), stamp, generation(), CopyCondition.Gone, false, 0, 0, null, null);
+        ComponentReport body = ComponentReport.builder(
+                        APP.component(component), stamp, generation(), CopyCondition.Gone)
+                .build();
         report(cluster, Report.of(incarnation(cluster), next(cluster), body.withKeptClaims(claims)));
         drain();
     }
@@ -603,8 +633,11 @@ public final class LeadFixture {
     /** Reports the given number of copies that belong to other applications. */
     void saysOfOthers(String cluster, int copies, CopyCondition condition) {
         for (int i = 0; i < copies; i++) {
-            ComponentReport body = new ComponentReport(
-                    AppKey.parse("other-" + i).component("c"), new Stamp(1, i), 1, condition, true, 0, 1, null, null);
+            ComponentReport body = ComponentReport.builder(
+                            AppKey.parse("other-" + i).component("c"), new Stamp(1, i), 1, condition)
+                    .podsScheduled(true)
+                    .wantedReplicas(1)
+                    .build();
             report(cluster, Report.of(incarnation(cluster), next(cluster), body));
         }
         drain();

@@ -23,7 +23,6 @@ import io.qonnect.planner.liveness.LivenessTimeouts;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -210,13 +209,17 @@ class LeadTakeoverTest {
     @Test
     void countsHeartbeatReadBeforeRegistration() {
         LeadFixture lead = new LeadFixture();
-        lead.give(new LeadInput.ReportRead("a", Report.of("inc-a", 1, new Heartbeat(250, true, false))));
-        lead.give(new LeadInput.ReportRead(
+        lead.give(LeadInput.ReportRead.fresh(
+                "a", Report.of("inc-a", 1, Heartbeat.builder(250).build())));
+        lead.give(LeadInput.ReportRead.fresh(
                 "a",
                 Report.of(
                         "inc-a",
                         2,
-                        new NodeReport("n", true, true, true, LeadFixture.NODE, Resources.ZERO, Map.of(), Map.of()))));
+                        NodeReport.builder("n")
+                                .allocatable(LeadFixture.NODE)
+                                .requested(Resources.ZERO)
+                                .build())));
         lead.register("a", null, false);
         lead.give(new LeadInput.ReportsCaughtUp("a"));
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
@@ -231,15 +234,18 @@ class LeadTakeoverTest {
      */
     @Test
     void returnsClusterKnownBeforeRegistration() {
-        lead.give(new LeadInput.ReportRead("d", Report.of("inc-d", 1, new Heartbeat(250, true, false)), true));
-        lead.give(new LeadInput.ReportRead("d", node(2, false)));
-        lead.give(new LeadInput.ReportRead("d", Report.of("inc-d", 3, new Heartbeat(250, true, false))));
+        lead.give(new LeadInput.ReportRead(
+                "d", Report.of("inc-d", 1, Heartbeat.builder(250).build()), true, null));
+        lead.give(LeadInput.ReportRead.fresh("d", node(2, false)));
+        lead.give(LeadInput.ReportRead.fresh(
+                "d", Report.of("inc-d", 3, Heartbeat.builder(250).build())));
         lead.register("d", null, false);
         lead.pass(Duration.ofSeconds(1));
         assertThat(lead.eventCodes()).contains("ClusterLost");
 
-        lead.give(new LeadInput.ReportRead("d", node(4, true)));
-        lead.give(new LeadInput.ReportRead("d", Report.of("inc-d", 5, new Heartbeat(250, true, false))));
+        lead.give(LeadInput.ReportRead.fresh("d", node(4, true)));
+        lead.give(LeadInput.ReportRead.fresh(
+                "d", Report.of("inc-d", 5, Heartbeat.builder(250).build())));
         lead.drain();
 
         assertThat(lead.eventCodes()).contains("ClusterReturning");
@@ -327,7 +333,7 @@ class LeadTakeoverTest {
                 .build();
         for (Decision one : List.of(barrier, stranded)) {
             lead.log.add(one);
-            lead.give(new LeadInput.DecisionRead(lead.log.size() - 1, one));
+            lead.give(LeadInput.DecisionRead.of(lead.log.size() - 1, one));
         }
         lead.drain();
     }
@@ -336,7 +342,11 @@ class LeadTakeoverTest {
         return Report.of(
                 "inc-d",
                 sequence,
-                new NodeReport("n", true, ready, true, LeadFixture.NODE, Resources.ZERO, Map.of(), Map.of()));
+                NodeReport.builder("n")
+                        .ready(ready)
+                        .allocatable(LeadFixture.NODE)
+                        .requested(Resources.ZERO)
+                        .build());
     }
 
     /**
@@ -416,7 +426,9 @@ class LeadTakeoverTest {
         ApplicationStore applications = new ApplicationStore();
         applications.state(LeadFixture.APP, 0);
         ClusterStore clusters = new ClusterStore(
-                new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 5, new SiblingGate(Duration.ZERO));
+                new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5), cluster -> false),
+                5,
+                new SiblingGate(Duration.ZERO));
         PlanningLoop decider =
                 new PlanningLoop(lead.settings, clusters, applications, new DecisionEventFactory("lead-1"));
 

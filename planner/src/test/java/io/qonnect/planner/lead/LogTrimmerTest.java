@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class LogTrimmerTest {
     private final LeadFixture lead =
-            new LeadFixture(LeadCoreSettings.fast("qonnect", "lead-1").withTrim(new TrimLimits(20, 4)));
+            new LeadFixture(LeadCoreSettings.fast("qonnect", "lead-1").withTrim(TrimLimits.fixed(20, 4)));
     private long epoch = 5;
 
     /**

@@ -14,12 +14,12 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,13 +73,13 @@ class ManyApplicationsTest {
     private void sheet(AppKey key, ComponentScores... components) {
         long generation = generations.getOrDefault(key, 1L);
         lead.give(new LeadInput.SheetRead(
-                new ScoreSheet(key, generation, ++profile, RankingAlgorithm.Borda, false, List.of(components))));
+                TestRecords.sheet(key, generation, ++profile, RankingAlgorithm.Borda, false, List.of(components))));
     }
 
     private static ComponentScores scores(String component, String best, String second) {
-        List<CandidateCluster> candidates =
-                List.of(new CandidateCluster(best, 0.9, 0, List.of()), new CandidateCluster(second, 0.5, 0, List.of()));
-        return new ComponentScores(component, candidates, 2, Map.of(), List.of());
+        List<CandidateCluster> candidates = List.of(
+                TestRecords.candidate(best, 0.9, 0, List.of()), TestRecords.candidate(second, 0.5, 0, List.of()));
+        return ComponentScores.withoutOffers(component, candidates, 2, Map.of(), List.of());
     }
 
     /** Returns scores that reject every cluster for the component. */
@@ -87,7 +87,7 @@ class ManyApplicationsTest {
         List<ClusterRejection> everywhere = Stream.of("a", "b")
                 .map(cluster -> new ClusterRejection(cluster, "ConstraintViolated", cluster + " is out"))
                 .toList();
-        return new ComponentScores(component, List.of(), 0, Map.of("ConstraintViolated", 2), everywhere);
+        return ComponentScores.withoutOffers(component, List.of(), 0, Map.of("ConstraintViolated", 2), everywhere);
     }
 
     private List<Copy> copies(AppKey key) {
@@ -156,16 +156,14 @@ class ManyApplicationsTest {
     @Test
     void drainsJointChoicesFewAtATime() {
         ComponentSpec plain = Bookinfo.component("front", Tier.edge, "back");
-        Dependency dependency = new Dependency("back", "back", 9080, new Dependency.Limit(20, "20 ms", false));
+        Dependency dependency = new Dependency("back", "back", 9080, new Dependency.Limit(20, "20 ms", false), null);
         SpecBuilder close = new SpecBuilder()
-                .component(new ComponentSpec(
-                        "front",
-                        plain.tiers(),
-                        1,
-                        plain.request(),
-                        plain.affinity(),
-                        List.of(dependency),
-                        plain.manifests()))
+                .component(ComponentSpec.builder("front", 1, plain.request())
+                        .tiers(plain.tiers())
+                        .affinity(plain.affinity())
+                        .connectivity(List.of(dependency))
+                        .manifests(plain.manifests())
+                        .build())
                 .component(Bookinfo.component("back", Tier.edge))
                 .only(Objective.energy);
         placedOnA();
@@ -325,10 +323,10 @@ class ManyApplicationsTest {
 
         AppKey second = AppKey.parse("second");
         small.give(new LeadInput.WishRead(0, ShopWishes.one(100).wish(second, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        small.give(
-                new LeadInput.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        small.give(new LeadInput.SheetRead(
+                TestRecords.sheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
 
         assertThat(small.decision().application()).isEqualTo(second);
@@ -345,10 +343,10 @@ class ManyApplicationsTest {
         small.cluster("a", new Resources(150, 1L << 30, 0, 10));
         AppKey first = AppKey.parse("first");
         small.give(new LeadInput.WishRead(0, ShopWishes.one().wish(first, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        small.give(
-                new LeadInput.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        small.give(new LeadInput.SheetRead(
+                TestRecords.sheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
         small.wish(ShopWishes.wish(ShopWishes.one(), 1));
         small.sheet("front a=0.9");
@@ -379,10 +377,10 @@ class ManyApplicationsTest {
         next.pass(Duration.ofMillis(100));
         AppKey second = AppKey.parse("second");
         next.give(new LeadInput.WishRead(0, ShopWishes.one().wish(second, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        next.give(
-                new LeadInput.SheetRead(new ScoreSheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        next.give(new LeadInput.SheetRead(
+                TestRecords.sheet(second, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         next.drain();
 
         assertThat(next.decision().application()).isEqualTo(second);
@@ -400,10 +398,10 @@ class ManyApplicationsTest {
         small.cluster("a", node);
         AppKey first = AppKey.parse("first");
         small.give(new LeadInput.WishRead(0, ShopWishes.one().wish(first, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        small.give(
-                new LeadInput.SheetRead(new ScoreSheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        small.give(new LeadInput.SheetRead(
+                TestRecords.sheet(first, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         small.drain();
         Copy copy = small.the("front", "a");
         small.wish(ShopWishes.wish(ShopWishes.one(), 1));

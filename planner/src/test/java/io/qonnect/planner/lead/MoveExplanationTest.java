@@ -72,7 +72,7 @@ class MoveExplanationTest {
         Decision last = lead.decision();
         PendingComponent now = last.pending().get(0);
         PendingComponent released =
-                new PendingComponent("front", now.reasons(), "3 rejected: 2 TierMismatch, 1 Cordoned", 0);
+                new PendingComponent("front", now.reasons(), "3 rejected: 2 TierMismatch, 1 Cordoned", 0, null);
         lead.log.set(
                 lead.log.lastIndexOf(last),
                 new DecisionBuilder().from(last).pending(List.of(released)).build());

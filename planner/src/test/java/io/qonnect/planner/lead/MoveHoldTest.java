@@ -11,7 +11,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Pause;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceExposureMode;
 import io.qonnect.kb.name.Stamp;
@@ -83,7 +83,7 @@ class MoveHoldTest {
         List.of("a", "b")
                 .forEach(name -> shop.lead.declare(
                         name,
-                        open -> open.withConnectivity(new Connectivity(
+                        open -> open.withConnectivity(TestRecords.connectivity(
                                 ConnectivityDriverType.SERVICE, null, ServiceExposureMode.LOAD_BALANCER, Map.of()))));
         shop.publish(spec, "web a=0.9 b=0.5", "web-entry b=0.9 a=0.5");
         shop.lead.settle();

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
@@ -39,7 +39,9 @@ class MoveLimiterTest {
     private static final MoveQueueKey OFFER = new MoveQueueKey(MoveReason.Offer, "b");
 
     private final ClusterStore clusters = new ClusterStore(
-            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5)), 2, new SiblingGate(Duration.ZERO));
+            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5), cluster -> false),
+            2,
+            new SiblingGate(Duration.ZERO));
     private final MoveLimiter limiter = clusters.moveLimiter();
     private long sequence;
 
@@ -224,17 +226,24 @@ class MoveLimiterTest {
     }
 
     private void node(String name, boolean ready) {
-        NodeReport node = new NodeReport(name, true, ready, true, LeadFixture.NODE, Resources.ZERO, Map.of(), Map.of());
-        clusters.report(new LeadInput.ReportRead("b", Report.of("agent", ++sequence, node)));
+        NodeReport node = NodeReport.builder(name)
+                .ready(ready)
+                .allocatable(LeadFixture.NODE)
+                .requested(Resources.ZERO)
+                .build();
+        clusters.report(LeadInput.ReportRead.fresh("b", Report.of("agent", ++sequence, node)));
     }
 
     private static ComponentReport report(Stamp stamp, CopyCondition condition) {
-        return new ComponentReport(ONE.component("web"), stamp, 1, condition, true, 0, 1, null, null);
+        return ComponentReport.builder(ONE.component("web"), stamp, 1, condition)
+                .podsScheduled(true)
+                .wantedReplicas(1)
+                .build();
     }
 
     /** Reports the copy that starts in b while the first application moves there. */
     private void reportAndCount(ComponentReport report) {
-        clusters.report(new LeadInput.ReportRead("b", Report.of("agent", ++sequence, report)));
+        clusters.report(LeadInput.ReportRead.fresh("b", Report.of("agent", ++sequence, report)));
         List<Copy> copies = List.of(copy("a", CopyState.Serving), copy("b", CopyState.Preparing));
         count(ONE, decision(ONE, copies, "a", "b"), Map.of());
     }
@@ -269,7 +278,7 @@ class MoveLimiterTest {
                 .application(key)
                 .generation(1)
                 .copies(copies)
-                .choices(List.of(new ClusterChoice("web", chosen, previous, 1, List.of())))
+                .choices(List.of(TestRecords.choice("web", chosen, previous, 1, List.of())))
                 .build();
     }
 }

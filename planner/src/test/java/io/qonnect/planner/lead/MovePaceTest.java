@@ -8,6 +8,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.CopyCondition;
@@ -15,7 +16,6 @@ import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,7 +76,10 @@ class MovePaceTest {
         Resources size = new Resources(64_000, 256L << 30, 0, 250);
         lead.cluster(name, size);
         for (int n = 2; n <= NODES; n++) {
-            NodeReport node = new NodeReport("node-" + n, true, true, true, size, Resources.ZERO, Map.of(), Map.of());
+            NodeReport node = NodeReport.builder("node-" + n)
+                    .allocatable(size)
+                    .requested(Resources.ZERO)
+                    .build();
             lead.report(name, Report.of(lead.incarnation(name), lead.next(name), node));
         }
     }
@@ -90,11 +93,11 @@ class MovePaceTest {
     }
 
     private void sheet(int i, long profile, String best, String other) {
-        List<CandidateCluster> candidates =
-                List.of(new CandidateCluster(best, 0.9, 0, List.of()), new CandidateCluster(other, 0.5, 0, List.of()));
-        ComponentScores scores = new ComponentScores("front", candidates, 2, Map.of(), List.of());
+        List<CandidateCluster> candidates = List.of(
+                TestRecords.candidate(best, 0.9, 0, List.of()), TestRecords.candidate(other, 0.5, 0, List.of()));
+        ComponentScores scores = ComponentScores.withoutOffers("front", candidates, 2, Map.of(), List.of());
         lead.give(new LeadInput.SheetRead(
-                new ScoreSheet(key(i), 1, profile, RankingAlgorithm.Borda, false, List.of(scores))));
+                TestRecords.sheet(key(i), 1, profile, RankingAlgorithm.Borda, false, List.of(scores))));
     }
 
     private void runUntil(Predicate<Copy> done) {

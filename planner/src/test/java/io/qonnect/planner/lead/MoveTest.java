@@ -399,7 +399,7 @@ class MoveTest {
         assertThat(lead.state("back", "b")).isEqualTo(CopyState.Preparing);
 
         List<LeadEffect> effects =
-                lead.core.handle(new InputArrival(lead.nanos(), Instant.EPOCH), new LeadInput.EndOfBatch());
+                lead.core.handle(InputArrival.untraced(lead.nanos(), Instant.EPOCH), new LeadInput.EndOfBatch());
 
         assertThat(effects)
                 .filteredOn(LeadEffect.WakeAt.class::isInstance)

@@ -12,7 +12,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ServiceEndpoints;
@@ -38,10 +38,10 @@ import org.junit.jupiter.api.Test;
  */
 class NewWayTest {
     private static final AppKey OTHER = AppKey.parse("other");
-    private static final Endpoint POD = new Endpoint("10.0.0.5", Map.of("http", 9080));
-    private static final ServiceEndpoints PENDING = new ServiceEndpoints(List.of(POD), List.of());
+    private static final Endpoint POD = Endpoint.of("10.0.0.5", Map.of("http", 9080));
+    private static final ServiceEndpoints PENDING = ServiceEndpoints.of(List.of(POD), List.of());
     private static final ServiceEndpoints BALANCED =
-            new ServiceEndpoints(List.of(POD), List.of(new Endpoint("192.0.2.7", Map.of("http", 20001))));
+            ServiceEndpoints.of(List.of(POD), List.of(Endpoint.of("192.0.2.7", Map.of("http", 20001))));
 
     private final LeadFixture lead = new LeadFixture();
     private ComponentSpec front = Bookinfo.component("front", Tier.edge);
@@ -61,7 +61,7 @@ class NewWayTest {
     }
 
     private void declare(String cluster, ConnectivityDriverType driver, @Nullable ServiceExposureMode expose) {
-        lead.declare(cluster, open -> open.withConnectivity(new Connectivity(driver, null, expose, Map.of())));
+        lead.declare(cluster, open -> open.withConnectivity(TestRecords.connectivity(driver, null, expose, Map.of())));
     }
 
     private void place(String... sheet) {
@@ -86,7 +86,7 @@ class NewWayTest {
     }
 
     private static ServiceRoute route(String to, boolean empty) {
-        return new ServiceRoute("back", "back", to, "load balancer", empty, false);
+        return new ServiceRoute("back", "back", to, "load balancer", empty, false, null);
     }
 
     private void links(String cluster, @Nullable ServiceEndpoints seen, ServiceRoute... routes) {
@@ -102,16 +102,15 @@ class NewWayTest {
 
     private void entry(String cluster, String... addresses) {
         ObjectNode report = Json.mapper()
-                .valueToTree(new ComponentReport(
-                        LeadFixture.APP.component("front"),
-                        lead.the("front", cluster).stamp(),
-                        generation,
-                        CopyCondition.Available,
-                        true,
-                        1,
-                        1,
-                        null,
-                        null));
+                .valueToTree(ComponentReport.builder(
+                                LeadFixture.APP.component("front"),
+                                lead.the("front", cluster).stamp(),
+                                generation,
+                                CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .build());
         report.putObject("entries").putPOJO("Service/front", List.of(addresses));
         lead.report(
                 cluster, Json.tryRead(Json.bytes(report), ComponentReport.class).orElseThrow());
@@ -175,7 +174,7 @@ class NewWayTest {
 
     @Test
     void oldProviderServesUntilLoadBalancerAcceptsCaller() {
-        links("b", new ServiceEndpoints(List.of(POD), List.of(new Endpoint("192.0.2.6", Map.of("http", 20001)))));
+        links("b", ServiceEndpoints.of(List.of(POD), List.of(Endpoint.of("192.0.2.6", Map.of("http", 20001)))));
         links("c", BALANCED);
         moveBack();
         links("a", ServiceEndpoints.NONE.withClosed(List.of("192.0.2.7")), route("c", false));
@@ -280,13 +279,13 @@ class NewWayTest {
     void oldProviderServesUntilOtherApplicationHasSwitched() {
         lead.cluster("d");
         declare("d", ConnectivityDriverType.SERVICE, null);
-        links("d", null, new ServiceRoute("back", "back", "b", "load balancer", false, true));
+        links("d", null, new ServiceRoute("back", "back", "b", "load balancer", false, true, null));
         links("c", BALANCED);
         moveBack();
         links("a", null, route("c", false));
         assertThat(lead.state("back", "b")).isEqualTo(CopyState.Serving);
 
-        links("d", null, new ServiceRoute("back", "back", "c", "load balancer", false, true));
+        links("d", null, new ServiceRoute("back", "back", "c", "load balancer", false, true, null));
         assertThat(lead.state("back", "b")).isEqualTo(CopyState.Draining);
     }
 
@@ -294,7 +293,10 @@ class NewWayTest {
     void callerWaitsForServiceOfOtherApplication() {
         front = front.withForeignServices(List.of(new CrossAppServiceRef(OTHER, "api")));
         LinkReport linked = new LinkReport(
-                OTHER, List.of(new ServiceRoute("api", "api", "b", "load balancer", false, true)), Map.of(), null);
+                OTHER,
+                List.of(new ServiceRoute("api", "api", "b", "load balancer", false, true, null)),
+                Map.of(),
+                null);
         report("a", linked);
         links("c", null, route("b", false));
         moveFront();
@@ -308,7 +310,7 @@ class NewWayTest {
     @Test
     void lastReportOfRemovedClusterHoldsNoMove() {
         lead.cluster("d");
-        links("d", null, new ServiceRoute("back", "back", "b", "load balancer", false, true));
+        links("d", null, new ServiceRoute("back", "back", "b", "load balancer", false, true, null));
         lead.hush("d");
         lead.remove("d");
         links("c", BALANCED);
@@ -329,23 +331,20 @@ class NewWayTest {
 
     @Test
     void copyWithoutReplicasWaitsForNoEndpoints() {
-        back = new ComponentSpec("back", back.tiers(), 0, back.request(), back.affinity(), List.of(), back.manifests());
+        back = ComponentSpec.builder("back", 0, back.request())
+                .tiers(back.tiers())
+                .affinity(back.affinity())
+                .manifests(back.manifests())
+                .build();
         moveBack();
         assertThat(lead.state("back", "c")).as("an autoscaler wants a pod").isEqualTo(CopyState.Preparing);
 
         Stamp stamp = lead.the("back", "c").stamp();
         lead.report(
                 "c",
-                new ComponentReport(
-                        LeadFixture.APP.component("back"),
-                        stamp,
-                        generation,
-                        CopyCondition.Available,
-                        true,
-                        0,
-                        0,
-                        null,
-                        null));
+                ComponentReport.builder(LeadFixture.APP.component("back"), stamp, generation, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .build());
 
         assertThat(lead.state("back", "c")).isEqualTo(CopyState.Serving);
         assertThat(lead.state("back", "b")).isNotEqualTo(CopyState.Serving);
@@ -358,7 +357,7 @@ class NewWayTest {
                 "a",
                 new LinkReport(
                         OTHER,
-                        List.of(new ServiceRoute("api", "api", "b", "load balancer", false, true)),
+                        List.of(new ServiceRoute("api", "api", "b", "load balancer", false, true, null)),
                         Map.of(),
                         null));
         report("c", new LinkReport(OTHER, List.of(), Map.of(), "Service payroll exceeds the quota"));
@@ -374,7 +373,7 @@ class NewWayTest {
     void reasonOfProviderNamesNoClusterOfAnotherApplication() {
         lead.cluster("island");
         declare("island", ConnectivityDriverType.MCS, null);
-        links("island", null, new ServiceRoute("back", "back", "b", "load balancer", false, true));
+        links("island", null, new ServiceRoute("back", "back", "b", "load balancer", false, true, null));
         links("c", BALANCED);
         moveBack();
         links("a", null, route("c", false));
@@ -388,10 +387,10 @@ class NewWayTest {
     @Test
     void aCopyLeavesASiteWhoseServiceItIsNotKnownToCall() {
         back = back.withSpread(Spread.all(List.of()))
-                .withAffinity(new ClusterAffinity(List.of("a"), Map.of(), List.of()));
+                .withAffinity(ClusterAffinity.of(List.of("a"), Map.of(), List.of()));
         place("front a=0.9", "back");
         lead.settle();
-        links("a", null, new ServiceRoute("back", "back", "a", ServiceRoute.LOCAL));
+        links("a", null, TestRecords.route("back", "back", "a", ServiceRoute.LOCAL));
 
         move("front c=0.9 a=0.5", "back");
 

@@ -65,6 +65,10 @@ class ObjectEventTest {
     private void retains(List<ExpiringClaim> claims) {
         shop.lead.report(
                 "a",
-                Report.of(shop.lead.incarnation("a"), shop.lead.next("a"), new Heartbeat(250, true, false), claims));
+                Report.of(
+                        shop.lead.incarnation("a"),
+                        shop.lead.next("a"),
+                        Heartbeat.builder(250).build(),
+                        claims));
     }
 }

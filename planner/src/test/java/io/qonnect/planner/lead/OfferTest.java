@@ -139,21 +139,20 @@ class OfferTest {
     private static ClusterProfile with(String cluster, double watts, double price) {
         ClusterProfile like = PaperTestbed.profile(Tier.edge, Kind.energy);
         Map<String, Fact> facts = new TreeMap<>(like.facts());
-        facts.put(Metric.POWER.id(), new Fact(watts, "W", FactState.Fresh, "label", null, null));
-        facts.put(Metric.COST.id(), new Fact(price, "EUR/h", FactState.Fresh, "label", null, null));
-        return new ClusterProfile(
-                cluster,
-                true,
-                Tier.edge,
-                null,
-                null,
-                Map.of(),
-                false,
-                true,
-                null,
-                facts,
-                like.capacity(),
-                like.incarnation(),
-                like.sequence());
+        facts.put(
+                Metric.POWER.id(),
+                Fact.builder(watts, "W", FactState.Fresh, "label").build());
+        facts.put(
+                Metric.COST.id(),
+                Fact.builder(price, "EUR/h", FactState.Fresh, "label").build());
+        return ClusterProfile.builder(cluster)
+                .registered(true)
+                .tier(Tier.edge)
+                .ready(true)
+                .facts(facts)
+                .capacity(like.capacity())
+                .incarnation(like.incarnation())
+                .sequence(like.sequence())
+                .build();
     }
 }

@@ -137,16 +137,12 @@ class OperatedEntryTest {
             String[] copy = running[i].split("@", 2);
             shop.lead.report(
                     copy[1],
-                    new ComponentReport(
-                            LeadFixture.APP.component(copy[0]),
-                            new Stamp(1, i + 1),
-                            1,
-                            CopyCondition.Available,
-                            true,
-                            1,
-                            1,
-                            null,
-                            null));
+                    ComponentReport.builder(
+                                    LeadFixture.APP.component(copy[0]), new Stamp(1, i + 1), 1, CopyCondition.Available)
+                            .podsScheduled(true)
+                            .readyReplicas(1)
+                            .wantedReplicas(1)
+                            .build());
         }
         publish(fields, "web:1", "web a=0.9 b=0.9", "web-entry b=0.9 a=0.9");
         shop.lead.settle();

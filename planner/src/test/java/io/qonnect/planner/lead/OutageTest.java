@@ -42,7 +42,7 @@ class OutageTest {
     private void hushAtKnownTime(String cluster) {
         lead.hush(cluster);
         lead.give(new LeadInput.ReportRead(
-                cluster, Report.of("last", 1, new Heartbeat(250, true, false)), false, LAST_HEARD));
+                cluster, Report.of("last", 1, Heartbeat.builder(250).build()), false, LAST_HEARD));
     }
 
     @Test

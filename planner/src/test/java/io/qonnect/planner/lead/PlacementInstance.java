@@ -1,7 +1,6 @@
 package io.qonnect.planner.lead;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Objective;
@@ -15,10 +14,12 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +59,12 @@ final class PlacementInstance {
         for (int i = 0; i < components; i++) {
             Resources request = new Resources(100L * (3 + random.nextInt(18)), 0, 0, 1);
             List<Tier> tiers = tiers();
-            connected.component(
-                    new ComponentSpec("c" + i, tiers, 1, request, ClusterAffinity.ANY, edges(i, limits), List.of()));
+            connected.component(ComponentSpec.builder("c" + i, 1, request)
+                    .tiers(tiers)
+                    .connectivity(edges(i, limits))
+                    .build());
             unconnected.component(
-                    new ComponentSpec("c" + i, tiers, 1, request, ClusterAffinity.ANY, List.of(), List.of()));
+                    ComponentSpec.builder("c" + i, 1, request).tiers(tiers).build());
         }
         for (Objective objective : List.of(Objective.energy, Objective.cost, Objective.latency)) {
             connected.weight(objective, 1 + random.nextInt(4));
@@ -71,7 +74,17 @@ final class PlacementInstance {
         distances = distances(clusters);
         List<ClusterProfile> profiles =
                 IntStream.range(0, clusters).mapToObj(this::profile).toList();
-        sheet = Scorer.score(new ScoreRequest(LeadFixture.APP, 1, spec, profiles, 1, Map.of(), Map.of()));
+        sheet = Scorer.score(new ScoreRequest(
+                LeadFixture.APP,
+                1,
+                spec,
+                profiles,
+                1,
+                Map.of(),
+                Map.of(),
+                ScoringTimeContext.at(Instant.EPOCH),
+                Map.of(),
+                Map.of()));
     }
 
     private List<Tier> tiers() {
@@ -91,7 +104,7 @@ final class PlacementInstance {
             int kind = random.nextInt(3);
             Dependency.Limit limit =
                     kind == 0 || !limits ? null : new Dependency.Limit(millis, millis + " ms", kind == 1);
-            dependencies.put(target, new Dependency(target, target, 80, limit));
+            dependencies.put(target, new Dependency(target, target, 80, limit, null));
         }
         return List.copyOf(dependencies.values());
     }
@@ -131,12 +144,21 @@ final class PlacementInstance {
         Map<String, Fact> facts = new TreeMap<>();
         for (Metric metric : List.of(Metric.POWER, Metric.COST, Metric.LATENCY)) {
             double value = 5 + 45 * random.nextDouble();
-            facts.put(metric.id(), new Fact(value, metric.unit(), FactState.Fresh, "label", null, null));
+            facts.put(
+                    metric.id(),
+                    Fact.builder(value, metric.unit(), FactState.Fresh, "label").build());
         }
-        Capacity capacity = new Capacity(1, node(cluster), Resources.ZERO, node(cluster));
+        Capacity capacity = new Capacity(1, node(cluster), Resources.ZERO, node(cluster), null);
         Tier tier = PaperTestbed.TIERS.get(cluster % 3);
-        return new ClusterProfile(
-                "k" + cluster, true, tier, null, null, Map.of(), false, true, null, facts, capacity, "i", 1);
+        return ClusterProfile.builder("k" + cluster)
+                .registered(true)
+                .tier(tier)
+                .ready(true)
+                .facts(facts)
+                .capacity(capacity)
+                .incarnation("i")
+                .sequence(1)
+                .build();
     }
 
     private Resources node(int cluster) {
@@ -156,7 +178,7 @@ final class PlacementInstance {
                 declared.put("k" + j, distances[i][j] + " ms");
             }
             lead.cluster("k" + i, node(i));
-            lead.declare("k" + i, open -> open.withConnectivity(new Connectivity(null, null, null, declared)));
+            lead.declare("k" + i, open -> open.withConnectivity(TestRecords.connectivity(null, null, null, declared)));
         }
         lead.wish(ShopWishes.wish(jointly ? connected : unconnected, 1));
         lead.give(new LeadInput.SheetRead(sheet));

@@ -147,7 +147,7 @@ class ReleasedMoveTest {
 
     private void give(LeadInput input) {
         for (LeadEffect effect : lead.handle(
-                new InputArrival(Duration.between(Instant.EPOCH, now).toNanos(), now), input)) {
+                InputArrival.untraced(Duration.between(Instant.EPOCH, now).toNanos(), now), input)) {
             if (effect instanceof LeadEffect.Append append) {
                 give(new LeadInput.AppendAcked(append.decision().stamp(), log.size()));
                 append(append.decision());
@@ -157,7 +157,7 @@ class ReleasedMoveTest {
 
     private void append(Decision decision) {
         log.add(decision);
-        give(new LeadInput.DecisionRead(log.size() - 1, decision));
+        give(LeadInput.DecisionRead.of(log.size() - 1, decision));
     }
 
     private static List<JsonNode> decisions(RecordedMove move) throws IOException {

@@ -3,7 +3,7 @@ package io.qonnect.planner.lead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
-import io.qonnect.kb.score.CandidateCluster;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import java.time.Duration;
@@ -38,9 +38,9 @@ class RescoreTest {
 
     /** Returns a sheet of one component that lists one of its feasible clusters. */
     static ScoreSheet sheet(LeadFixture lead, String cluster, int feasible, Map<String, Integer> reasons) {
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster(cluster, 0.5, 0, List.of())), feasible, reasons, List.of());
-        return new ScoreSheet(LeadFixture.APP, lead.generation(), 7, RankingAlgorithm.Borda, false, List.of(scores));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate(cluster, 0.5, 0, List.of())), feasible, reasons, List.of());
+        return TestRecords.sheet(LeadFixture.APP, lead.generation(), 7, RankingAlgorithm.Borda, false, List.of(scores));
     }
 
     private List<List<String>> asked() {

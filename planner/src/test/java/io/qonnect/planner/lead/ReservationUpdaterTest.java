@@ -25,7 +25,14 @@ class ReservationUpdaterTest {
 
     @Test
     void releasesTheGrowthOfADecisionThatNeverBecameEffective() {
-        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        ledger.node(
+                "a",
+                "i",
+                1,
+                NodeReport.builder("n")
+                        .allocatable(cpu(1_000))
+                        .requested(cpu(100))
+                        .build());
         Decision effective = serving(new Stamp(5, 1), 100);
         follow(effective);
         follow(serving(new Stamp(5, 2), 400));
@@ -38,7 +45,14 @@ class ReservationUpdaterTest {
 
     @Test
     void keepsTheGrowthOfAnEarlierDecision() {
-        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        ledger.node(
+                "a",
+                "i",
+                1,
+                NodeReport.builder("n")
+                        .allocatable(cpu(1_000))
+                        .requested(cpu(100))
+                        .build());
         follow(serving(new Stamp(5, 1), 100));
         Decision effective = serving(new Stamp(5, 2), 200);
         follow(effective);
@@ -51,7 +65,14 @@ class ReservationUpdaterTest {
 
     @Test
     void reservesAgainForACopyThatWasGivenUpAndGetsANewVersion() {
-        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        ledger.node(
+                "a",
+                "i",
+                1,
+                NodeReport.builder("n")
+                        .allocatable(cpu(1_000))
+                        .requested(cpu(100))
+                        .build());
         follow(of(CopyState.Preparing, new Stamp(5, 1), 300).build());
         follow(of(CopyState.Preparing, new Stamp(5, 1), 300)
                 .failures(Map.of("web", Map.of("a", "not Available")))
@@ -65,7 +86,14 @@ class ReservationUpdaterTest {
 
     @Test
     void reservesTheWholeRequestOfAStrandedExclusiveCopyThatStartsAgain() {
-        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        ledger.node(
+                "a",
+                "i",
+                1,
+                NodeReport.builder("n")
+                        .allocatable(cpu(1_000))
+                        .requested(cpu(100))
+                        .build());
         follow(exclusive(CopyState.Stranded, new Stamp(5, 1), 300));
 
         follow(exclusive(CopyState.Preparing, new Stamp(6, 1), 300));
@@ -75,7 +103,14 @@ class ReservationUpdaterTest {
 
     @Test
     void reservesTheGrowthOfAStrandedExclusiveCopyWhosePodsSurvived() {
-        ledger.node("a", "i", 1, new NodeReport("n", true, true, true, cpu(1_000), cpu(100), Map.of(), Map.of()));
+        ledger.node(
+                "a",
+                "i",
+                1,
+                NodeReport.builder("n")
+                        .allocatable(cpu(1_000))
+                        .requested(cpu(100))
+                        .build());
         follow(exclusive(CopyState.Stranded, new Stamp(5, 1), 100));
 
         follow(exclusive(CopyState.Serving, new Stamp(6, 1), 300));

@@ -63,17 +63,12 @@ class RestoredCallerTest {
         fleet.lead()
                 .report(
                         cluster,
-                        new ComponentReport(
-                                        LeadFixture.APP.component(component),
-                                        new Stamp(1, 2),
-                                        2,
-                                        condition,
-                                        true,
-                                        1,
-                                        1,
-                                        null,
-                                        null)
-                                .withProviders(providers));
+                        ComponentReport.builder(LeadFixture.APP.component(component), new Stamp(1, 2), 2, condition)
+                                .podsScheduled(true)
+                                .readyReplicas(1)
+                                .wantedReplicas(1)
+                                .providers(providers)
+                                .build());
     }
 
     @ParameterizedTest

@@ -75,7 +75,7 @@ class RestoredRolloutTest {
 
         fleet.lead()
                 .give(new LeadInput.ResumeRequested(
-                        LeadFixture.APP, fleet.lead().decision().stamp()));
+                        LeadFixture.APP, fleet.lead().decision().stamp(), null));
         fleet.lead().drain();
         assertThat(fleet.clustersAt("till", 2)).hasSize(1);
     }
@@ -120,7 +120,9 @@ class RestoredRolloutTest {
         ApplicationSpec good = SpreadLead.spec(rollout, List.of(SpreadLead.component("till", SITES, "till:1")));
         fleet.shop.publish(good, SHEET);
         fleet.lead().settle();
-        fleet.shop.publish(new Wish(LeadFixture.APP, 2, ApplicationSpecHasher.DELETED, true, null));
+        fleet.shop.publish(Wish.builder(LeadFixture.APP, 2, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .build());
         fleet.lead().drain();
         fleet.lead().settle();
         assertThat(fleet.lead().baseline()).isNull();

@@ -32,7 +32,11 @@ class RetainedClaimTest {
                 .toList();
         shop.lead.report(
                 "a",
-                Report.of(shop.lead.incarnation("a"), shop.lead.next("a"), new Heartbeat(250, true, false), expiring));
+                Report.of(
+                        shop.lead.incarnation("a"),
+                        shop.lead.next("a"),
+                        Heartbeat.builder(250).build(),
+                        expiring));
         shop.lead.drain();
     }
 

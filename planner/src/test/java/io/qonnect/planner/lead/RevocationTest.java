@@ -97,16 +97,11 @@ class RevocationTest {
     void aNewLeadAdoptsNoCopyThatItReadBeforeTheRevocation() {
         shop.lead.report(
                 "b",
-                new ComponentReport(
-                        LeadFixture.APP.component("db"),
-                        new Stamp(1, 1),
-                        0,
-                        CopyCondition.Available,
-                        true,
-                        1,
-                        1,
-                        null,
-                        null));
+                ComponentReport.builder(LeadFixture.APP.component("db"), new Stamp(1, 1), 0, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .build());
         revoke();
         shop.lead = new LeadFixture(shop.lead, record -> record instanceof LeadInput.ReportRead);
         shop.lead.pass(Duration.ofSeconds(2));

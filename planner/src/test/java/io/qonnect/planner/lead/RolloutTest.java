@@ -330,13 +330,13 @@ class RolloutTest {
         standby.endTerm();
         fleet.shop.replaceLead();
         standby.give(
-                new LeadInput.ResumeRequested(LeadFixture.APP, lead().decision().stamp()));
+                new LeadInput.ResumeRequested(LeadFixture.APP, lead().decision().stamp(), null));
         resume();
         lead().says("till", "s1", CopyCondition.Failed);
         for (Decision decision :
                 lead().log.subList(standby.log.size(), lead().log.size())) {
             standby.log.add(decision);
-            standby.give(new LeadInput.DecisionRead(standby.log.size() - 1, decision));
+            standby.give(LeadInput.DecisionRead.of(standby.log.size() - 1, decision));
         }
 
         standby.lead(lead().decision().epoch() + 1, "term-of-the-standby");
@@ -369,7 +369,7 @@ class RolloutTest {
 
     private void resume() {
         lead().give(new LeadInput.ResumeRequested(
-                LeadFixture.APP, lead().decision().stamp()));
+                LeadFixture.APP, lead().decision().stamp(), null));
         lead().drain();
     }
 

@@ -39,8 +39,12 @@ class RunningCopyTest {
 
     @Test
     void findsCopyThatWasReportedBeforeTheWish() {
-        ComponentReport running = new ComponentReport(
-                LeadFixture.APP.component("front"), EARLIER, 40, CopyCondition.Available, true, 1, 1, null, null);
+        ComponentReport running = ComponentReport.builder(
+                        LeadFixture.APP.component("front"), EARLIER, 40, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
         lead.report("b", Report.of(lead.incarnation("b"), lead.next("b"), running));
         lead.wish(ShopWishes.wish(ShopWishes.one(), 1));
         score();

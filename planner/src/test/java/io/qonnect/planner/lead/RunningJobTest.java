@@ -55,7 +55,7 @@ class RunningJobTest {
         lead.declare("a", ClusterRegistration::asDraining);
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending())
-                .containsExactly(new PendingComponent(
+                .containsExactly(PendingComponent.of(
                         "front",
                         Map.of(PendingComponent.JOB_RUNS, 1),
                         "a is being drained; front stays in a until its Job batch has finished"));

@@ -8,6 +8,7 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.score.CandidateCluster;
@@ -60,7 +61,8 @@ class ScoreSheetCompactorTest {
         List<CandidateCluster> candidates = names.stream()
                 .map(name -> candidate(name, names.indexOf(name) + 1))
                 .toList();
-        ComponentScores scores = new ComponentScores("web", candidates, candidates.size(), Map.of(), List.of());
+        ComponentScores scores =
+                ComponentScores.withoutOffers("web", candidates, candidates.size(), Map.of(), List.of());
         Copy copy = Copy.builder("web", present, CopyState.Serving, Stamp.NONE)
                 .generation(1)
                 .replicas(1)
@@ -68,14 +70,14 @@ class ScoreSheetCompactorTest {
                 .reason("it is best")
                 .build();
         return Objects.requireNonNull(ScoreSheetCompactor.compact(
-                new ScoreSheet(AppKey.parse("shop"), 1, 1, RankingAlgorithm.Borda, false, List.of(scores)),
+                TestRecords.sheet(AppKey.parse("shop"), 1, 1, RankingAlgorithm.Borda, false, List.of(scores)),
                 List.of(copy)));
     }
 
     private static CandidateCluster candidate(String name, double watts) {
         double score = 1 / watts;
-        ScoreTerm term =
-                new ScoreTerm(Objective.energy, watts, "W", score, 1, score, FactState.Fresh, "label", null, Map.of());
-        return new CandidateCluster(name, score, 0, List.of(term));
+        ScoreTerm term = new ScoreTerm(
+                Objective.energy, watts, "W", score, 1, score, FactState.Fresh, "label", null, Map.of(), 0, null);
+        return TestRecords.candidate(name, score, 0, List.of(term));
     }
 }

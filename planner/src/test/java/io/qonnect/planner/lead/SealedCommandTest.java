@@ -13,7 +13,7 @@ import io.qonnect.kb.command.SealedCommand;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ComponentReport;
@@ -178,7 +178,9 @@ class SealedCommandTest {
         publish(sealed(spec(PASSWORD, DEPLOYMENT)));
         replaceLead(null);
 
-        give(new Wish(LeadFixture.APP, 2, ApplicationSpecHasher.DELETED, true, null));
+        give(Wish.builder(LeadFixture.APP, 2, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .build());
         shop.lead.drain();
         carry();
 
@@ -204,7 +206,7 @@ class SealedCommandTest {
     void aNewLeadHidesAnEntryWhoseVersionIsGone() throws SealException {
         Stream.of("a", "b")
                 .forEach(cluster -> shop.lead.declare(
-                        cluster, open -> open.withConnectivity(new Connectivity(null, "one", null, Map.of()))));
+                        cluster, open -> open.withConnectivity(TestRecords.connectivity(null, "one", null, Map.of()))));
         publish(sealed(withEntry("", "old-key")), "web a=0.9 b=0.1");
         Wish next = new Application(
                         LeadFixture.APP, sealed(withEntry(", placement: {clusterAffinity: {exclude: [a]}}", "new-key")))
@@ -246,7 +248,7 @@ class SealedCommandTest {
     void aKeyThatComesBackEndsTheWaitOfEveryKindOfComponent(String fields) throws SealException {
         Stream.of("a", "b")
                 .forEach(cluster -> shop.lead.declare(
-                        cluster, open -> open.withConnectivity(new Connectivity(null, "one", null, Map.of()))));
+                        cluster, open -> open.withConnectivity(TestRecords.connectivity(null, "one", null, Map.of()))));
         String[] sheet = {"web a=0.9 b=0.1", "web-entry a=0.9 b=0.1"};
         publish(sealed(withIngress(fields, "old-key")), sheet);
         List<String> running = shop.states();
@@ -274,16 +276,11 @@ class SealedCommandTest {
         replaceLead(null);
         shop.lead.report(
                 "b",
-                new ComponentReport(
-                        LeadFixture.APP.component("db"),
-                        new Stamp(1, 1),
-                        0,
-                        CopyCondition.Available,
-                        true,
-                        1,
-                        1,
-                        null,
-                        null));
+                ComponentReport.builder(LeadFixture.APP.component("db"), new Stamp(1, 1), 0, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .build());
 
         publish(sealed(spec(PASSWORD, DEPLOYMENT)), "db a=0.9 b=0.9", "web a=0.9");
         assertThat(shop.states()).containsExactly("web@a:Serving");

@@ -81,34 +81,25 @@ class SecretClearanceTest {
     private void reportsRunning(String component, String cluster, long epoch) {
         shop.lead.report(
                 cluster,
-                new ComponentReport(
-                        LeadFixture.APP.component(component),
-                        new Stamp(epoch, 1),
-                        0,
-                        CopyCondition.Available,
-                        true,
-                        1,
-                        1,
-                        null,
-                        null));
+                ComponentReport.builder(
+                                LeadFixture.APP.component(component), new Stamp(epoch, 1), 0, CopyCondition.Available)
+                        .podsScheduled(true)
+                        .readyReplicas(1)
+                        .wantedReplicas(1)
+                        .build());
     }
 
     private void profile(String cluster, List<String> untrusted) {
-        shop.lead.give(new LeadInput.ProfileRead(new ClusterProfile(
-                        cluster,
-                        true,
-                        Tier.edge,
-                        null,
-                        null,
-                        Map.of("jurisdiction", "eu"),
-                        false,
-                        true,
-                        null,
-                        Map.of(),
-                        Capacity.NONE,
-                        "",
-                        0)
-                .withUntrustedLabels(untrusted)));
+        shop.lead.give(new LeadInput.ProfileRead(ClusterProfile.builder(cluster)
+                .registered(true)
+                .tier(Tier.edge)
+                .labels(Map.of("jurisdiction", "eu"))
+                .ready(true)
+                .capacity(Capacity.NONE)
+                .incarnation("")
+                .sequence(0)
+                .untrustedLabels(untrusted)
+                .build()));
         shop.lead.drain();
     }
 

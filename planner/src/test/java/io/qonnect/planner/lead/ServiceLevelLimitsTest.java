@@ -13,7 +13,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,13 +112,21 @@ class ServiceLevelLimitsTest {
      * in cluster a.
      */
     private void connected(Map<String, String> fromA) {
-        fixture.lead.declare("a", open -> open.withConnectivity(new Connectivity(null, null, null, fromA)));
+        fixture.lead.declare("a", open -> open.withConnectivity(TestRecords.connectivity(null, null, null, fromA)));
         ComponentSpec plain = Bookinfo.component("front", Tier.edge, "back");
         Dependency dependency = plain.connectivity().get(0);
         Dependency limited = new Dependency(
-                dependency.target(), dependency.service(), dependency.port(), new Dependency.Limit(20, "20 ms", false));
-        ComponentSpec front = new ComponentSpec(
-                "front", plain.tiers(), 1, plain.request(), plain.affinity(), List.of(limited), plain.manifests());
+                dependency.target(),
+                dependency.service(),
+                dependency.port(),
+                new Dependency.Limit(20, "20 ms", false),
+                null);
+        ComponentSpec front = ComponentSpec.builder("front", 1, plain.request())
+                .tiers(plain.tiers())
+                .affinity(plain.affinity())
+                .connectivity(List.of(limited))
+                .manifests(plain.manifests())
+                .build();
         SpecBuilder both = wish(front.withServiceLevel(ServiceLevelFixture.LEVEL))
                 .component(Bookinfo.component("back", Tier.edge));
         fixture.publish(both, 1, SHEET, "back a=0.9");

@@ -223,7 +223,7 @@ class ServiceLevelTest {
         fixture.window(450);
 
         fixture.lead.give(new LeadInput.ResumeRequested(
-                LeadFixture.APP, fixture.lead.decision().stamp()));
+                LeadFixture.APP, fixture.lead.decision().stamp(), null));
         fixture.lead.drain();
 
         assertThat(fixture.route()).containsExactly("a", "b", "a", "b");

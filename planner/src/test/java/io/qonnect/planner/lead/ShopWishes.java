@@ -40,14 +40,12 @@ public final class ShopWishes {
     }
 
     private static ComponentSpec requesting(long cpuMillis, ComponentSpec component) {
-        return new ComponentSpec(
-                component.name(),
-                component.tiers(),
-                component.replicas(),
-                new Resources(cpuMillis, 0, 0, 1),
-                component.affinity(),
-                component.connectivity(),
-                component.manifests());
+        return ComponentSpec.builder(component.name(), component.replicas(), new Resources(cpuMillis, 0, 0, 1))
+                .tiers(component.tiers())
+                .affinity(component.affinity())
+                .connectivity(component.connectivity())
+                .manifests(component.manifests())
+                .build();
     }
 
     public static Wish wish(SpecBuilder spec, long generation) {

@@ -4,7 +4,7 @@ import static io.qonnect.planner.lead.SpreadLead.component;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.report.LinkReport;
@@ -36,7 +36,7 @@ class SpreadCallsTest {
     }
 
     private static ClusterRegistration linked(ClusterRegistration cluster) {
-        return cluster.withConnectivity(new Connectivity(null, "flat", null, Map.of()));
+        return cluster.withConnectivity(TestRecords.connectivity(null, "flat", null, Map.of()));
     }
 
     private void links(String cluster, Map<String, ServiceEndpoints> exports, ServiceRoute... routes) {
@@ -82,7 +82,7 @@ class SpreadCallsTest {
     void moveAwayFromASiteDoesNotWaitForAServiceThatItOnlyMightCall() {
         shop.publish("", List.of(TILL, component("backend", "", "backend:1")), "backend a=0.9 b=0.8");
         allLast();
-        links("a", Map.of(), new ServiceRoute("till", "till", "a", ServiceRoute.LOCAL));
+        links("a", Map.of(), TestRecords.route("till", "till", "a", ServiceRoute.LOCAL));
 
         lead.sheet("backend b=0.9 a=0.1");
         allLast();
@@ -95,7 +95,7 @@ class SpreadCallsTest {
         apiMovesToTheSiteThatCallsIt();
         assertThat(lead.states()).contains("api@a:Serving", "api@b:Serving");
 
-        links("a", Map.of(), new ServiceRoute("api", "api", "a", ServiceRoute.LOCAL));
+        links("a", Map.of(), TestRecords.route("api", "api", "a", ServiceRoute.LOCAL));
         assertThat(lead.states()).contains("api@a:Serving").doesNotContain("api@b:Serving");
     }
 
@@ -112,7 +112,7 @@ class SpreadCallsTest {
         shop.publish("", List.of(TILL, component("api", "", "api:1")), "api b=0.9");
         allLast();
         links("b", Map.of("api", READY));
-        links("a", Map.of(), new ServiceRoute("api", "api", "b", "pod addresses"));
+        links("a", Map.of(), TestRecords.route("api", "api", "b", "pod addresses"));
 
         shop.publish("", List.of(TILL, component("api", AT_SHOPS, "api:1")), "api b=0.9");
         lead.pass(Duration.ofSeconds(31));
@@ -126,7 +126,7 @@ class SpreadCallsTest {
         lead.pass(Duration.ofSeconds(31));
         allLast();
         List.of("b", "c").forEach(cluster -> links(cluster, Map.of("api", READY)));
-        links("a", Map.of(), new ServiceRoute("api", "api", called, "pod addresses"));
+        links("a", Map.of(), TestRecords.route("api", "api", called, "pod addresses"));
 
         drain("c");
         assertThat(lead.states()).contains("api@c:Serving", "api@d:Preparing");
@@ -138,11 +138,11 @@ class SpreadCallsTest {
     @Test
     void moveDoesNotWaitForACallerThatUsesAnotherSlotAndHasNoPathToTheNewCopy() {
         shop.publish("", List.of(TILL, component("api", "spread: {clusters: 2}", "api:1")), "api b=0.9 c=0.8 d=0.7");
-        shop.declare("d", open -> open.withConnectivity(new Connectivity(null, "other", null, Map.of())));
+        shop.declare("d", open -> open.withConnectivity(TestRecords.connectivity(null, "other", null, Map.of())));
         lead.pass(Duration.ofSeconds(31));
         allLast();
         List.of("b", "c").forEach(cluster -> links(cluster, Map.of("api", READY)));
-        links("a", Map.of(), new ServiceRoute("api", "api", "b", "pod addresses"));
+        links("a", Map.of(), TestRecords.route("api", "api", "b", "pod addresses"));
 
         drain("c");
 

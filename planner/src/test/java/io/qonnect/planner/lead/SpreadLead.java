@@ -52,8 +52,15 @@ final class SpreadLead {
 
     /** Gives the lead a profile with these labels, as when all nodes of the cluster have them. */
     void profile(String cluster, Map<String, String> shared) {
-        lead().give(new LeadInput.ProfileRead(new ClusterProfile(
-                cluster, true, Tier.edge, null, null, shared, false, true, null, Map.of(), Capacity.NONE, "", 0)));
+        lead().give(new LeadInput.ProfileRead(ClusterProfile.builder(cluster)
+                .registered(true)
+                .tier(Tier.edge)
+                .labels(shared)
+                .ready(true)
+                .capacity(Capacity.NONE)
+                .incarnation("")
+                .sequence(0)
+                .build()));
         lead().drain();
     }
 
@@ -130,17 +137,16 @@ final class SpreadLead {
         for (Copy copy : old.decision().copies()) {
             lead().report(
                             copy.cluster(),
-                            new ComponentReport(
+                            ComponentReport.builder(
                                             LeadFixture.APP.component(copy.component()),
                                             new Stamp(1, 1),
                                             copy.generation(),
-                                            CopyCondition.Available,
-                                            true,
-                                            1,
-                                            1,
-                                            null,
-                                            null)
-                                    .withProviders(providers.getOrDefault(copy, Map.of())));
+                                            CopyCondition.Available)
+                                    .podsScheduled(true)
+                                    .readyReplicas(1)
+                                    .wantedReplicas(1)
+                                    .providers(providers.getOrDefault(copy, Map.of()))
+                                    .build());
         }
     }
 

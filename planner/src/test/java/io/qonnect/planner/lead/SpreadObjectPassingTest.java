@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.name.Stamp;
@@ -37,7 +38,7 @@ class SpreadObjectPassingTest {
 
     @BeforeEach
     void connect() {
-        Connectivity network = new Connectivity(ConnectivityDriverType.SERVICE, "one", null, Map.of());
+        Connectivity network = TestRecords.connectivity(ConnectivityDriverType.SERVICE, "one", null, Map.of());
         Stream.of("a", "b").forEach(cluster -> fleet.declare(cluster, open -> open.withConnectivity(network)));
     }
 

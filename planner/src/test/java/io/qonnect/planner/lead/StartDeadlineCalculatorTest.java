@@ -36,14 +36,12 @@ class StartDeadlineCalculatorTest {
                         "spec",
                         Json.tryRead(deploymentSpec.getBytes(StandardCharsets.UTF_8), JsonNode.class)
                                 .orElseThrow());
-        return new ComponentSpec(
-                like.name(),
-                like.tiers(),
-                like.replicas(),
-                like.request(),
-                like.affinity(),
-                like.connectivity(),
-                List.of(deployment));
+        return ComponentSpec.builder(like.name(), like.replicas(), like.request())
+                .tiers(like.tiers())
+                .affinity(like.affinity())
+                .connectivity(like.connectivity())
+                .manifests(List.of(deployment))
+                .build();
     }
 
     private void starts(ComponentSpec component) {
@@ -151,7 +149,7 @@ class StartDeadlineCalculatorTest {
         next.pass(Duration.ofMinutes(5));
         assertThat(next.states()).containsExactly("front@a:Preparing");
 
-        next.give(new LeadInput.ResumeRequested(LeadFixture.APP, next.decision().stamp()));
+        next.give(new LeadInput.ResumeRequested(LeadFixture.APP, next.decision().stamp(), null));
         next.drain();
         assertThat(next.states()).as("an operator has it tried again").contains("front@b:Preparing");
     }

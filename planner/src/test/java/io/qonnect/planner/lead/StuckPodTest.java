@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
-import io.qonnect.kb.score.ScoreSheet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,9 +32,10 @@ class StuckPodTest {
 
     private void another() {
         lead.give(new LeadInput.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        lead.give(new LeadInput.SheetRead(new ScoreSheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        lead.give(new LeadInput.SheetRead(
+                TestRecords.sheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
     }
 
@@ -60,9 +60,10 @@ class StuckPodTest {
         LeadFixture next = new LeadFixture(lead);
         next.pass(lead.suspectedAfter());
         next.give(new LeadInput.WishRead(0, ShopWishes.one(500).wish(OTHER, 1)));
-        ComponentScores scores = new ComponentScores(
-                "front", List.of(new CandidateCluster("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
-        next.give(new LeadInput.SheetRead(new ScoreSheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
+        ComponentScores scores = ComponentScores.withoutOffers(
+                "front", List.of(TestRecords.candidate("a", 0.9, 0, List.of())), 1, Map.of(), List.of());
+        next.give(new LeadInput.SheetRead(
+                TestRecords.sheet(OTHER, 1, 1, RankingAlgorithm.Borda, false, List.of(scores))));
         next.drain();
         assertThat(next.log.stream()
                         .filter(d -> OTHER.equals(d.application()))

@@ -249,7 +249,12 @@ class TrafficChoiceTest {
                 List.of(new ValueTrend.Step(Instant.EPOCH.plusSeconds(seconds), 0.7)));
 
         shop.fact(
-                "a", "cost.node", new Fact(0.4, "EUR/h", FactState.Fresh, "spot", Instant.EPOCH, null, calendar, null));
+                "a",
+                "cost.node",
+                Fact.builder(0.4, "EUR/h", FactState.Fresh, "spot")
+                        .observedAt(Instant.EPOCH)
+                        .course(calendar)
+                        .build());
         shop.settle();
 
         assertThat(shop.places()).isEqualTo("db@" + cluster + " web@" + cluster);
@@ -263,7 +268,13 @@ class TrafficChoiceTest {
         ValueTrend trend = new ValueTrend(
                 Instant.EPOCH.plus(Duration.ofDays(1)), recent, recent, null, ValueTrend.Outlook.None, List.of());
 
-        shop.fact("a", "cost.node", new Fact(0.4, "EUR/h", FactState.Fresh, "spot", Instant.EPOCH, null, trend, null));
+        shop.fact(
+                "a",
+                "cost.node",
+                Fact.builder(0.4, "EUR/h", FactState.Fresh, "spot")
+                        .observedAt(Instant.EPOCH)
+                        .course(trend)
+                        .build());
         shop.settle();
 
         assertThat(shop.places()).isEqualTo("db@" + cluster + " web@" + cluster);

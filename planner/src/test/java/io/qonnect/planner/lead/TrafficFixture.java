@@ -2,7 +2,6 @@ package io.qonnect.planner.lead;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.application.StatedTraffic;
@@ -15,6 +14,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.quantity.DataRateParser;
 import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.kb.reading.ServiceReading;
@@ -65,32 +65,22 @@ final class TrafficFixture {
         own.put(metric, fact);
         score.advance(Instant.EPOCH.plusSeconds(++offset));
         score.advanceProfileOffset(offset);
-        score.putProfile(new ClusterProfile(
-                cluster,
-                true,
-                Tier.edge,
-                null,
-                null,
-                Map.of(),
-                false,
-                true,
-                null,
-                own,
-                new Capacity(1, LeadFixture.NODE, Resources.ZERO, LeadFixture.NODE),
-                "i",
-                1));
+        score.putProfile(ClusterProfile.builder(cluster)
+                .registered(true)
+                .tier(Tier.edge)
+                .ready(true)
+                .facts(own)
+                .capacity(new Capacity(1, LeadFixture.NODE, Resources.ZERO, LeadFixture.NODE, null))
+                .incarnation("i")
+                .sequence(1)
+                .build());
     }
 
     /** Returns a component that may run in the named clusters, or in any if none is named. */
     static ComponentSpec component(String name, int millicores, String... clusters) {
-        return new ComponentSpec(
-                name,
-                List.of(),
-                1,
-                new Resources(millicores, 0, 0, 1),
-                new ClusterAffinity(List.of(clusters), Map.of(), List.of()),
-                List.of(),
-                List.of());
+        return ComponentSpec.builder(name, 1, new Resources(millicores, 0, 0, 1))
+                .affinity(ClusterAffinity.of(List.of(clusters), Map.of(), List.of()))
+                .build();
     }
 
     /** Returns the component with a further call; {@code traffic} is null if the call states none. */
@@ -99,7 +89,8 @@ final class TrafficFixture {
                 traffic == null ? null : new StatedTraffic(new StatedTraffic.Rate(rate(traffic), traffic), null, null);
         return caller.withConnectivity(Stream.concat(
                         caller.connectivity().stream(),
-                        Stream.of(new Dependency(target, target + "-service", 80).withTraffic(stated)))
+                        Stream.of(TestRecords.dependency(target, target + "-service", 80)
+                                .withTraffic(stated)))
                 .toList());
     }
 

@@ -12,7 +12,8 @@ class ClusterLivenessTrackerTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final ClusterLivenessTracker liveness = new ClusterLivenessTracker(
-            LivenessTimeouts.of(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(10), 0.5));
+            LivenessTimeouts.of(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(10), 0.5),
+            cluster -> false);
     private final List<LivenessChange> changes = new ArrayList<>();
     private long now;
     private boolean readable = true;

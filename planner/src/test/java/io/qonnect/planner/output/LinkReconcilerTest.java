@@ -13,7 +13,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
@@ -48,14 +48,14 @@ class LinkReconcilerTest {
             links.onRegistration(
                     cluster,
                     ClusterRegistration.open(cluster, Tier.fog, null, null, Map.of(), Map.of())
-                            .withConnectivity(new Connectivity(null, "flat", null, Map.of())));
+                            .withConnectivity(TestRecords.connectivity(null, "flat", null, Map.of())));
             links.report(cluster, heartbeat(true));
             links.onCaughtUp(cluster);
         }
     }
 
     private static Report heartbeat(boolean takesLinks) {
-        return Report.of("i", 1, new Heartbeat(1000, true, false, null, null, takesLinks, null));
+        return Report.of("i", 1, Heartbeat.builder(1000).takesLinks(takesLinks).build());
     }
 
     private void heartbeat(String cluster, boolean takesLinks) {
@@ -157,7 +157,9 @@ class LinkReconcilerTest {
         join(restarted);
         sent.forEach(record -> restarted.onTail(record.cluster(), record.recordKey(), record.value()));
 
-        restarted.onWish(new Wish(Bookinfo.KEY, 2, ApplicationSpecHasher.DELETED, true, null));
+        restarted.onWish(Wish.builder(Bookinfo.KEY, 2, ApplicationSpecHasher.DELETED)
+                .deleted(true)
+                .build());
         restarted.onDecision(LinkFixture.decision("productpage@a:Serving", "reviews@b:Serving"));
 
         assertThat(restarted.next(100))
@@ -258,7 +260,7 @@ class LinkReconcilerTest {
     @Test
     void keepsLinksOfAnotherApplicationWhoseWishIsUnread() {
         links.onTail("a", KEY, "{}".getBytes(StandardCharsets.UTF_8));
-        ServiceRoute route = new ServiceRoute("reviews", "reviews", "b", "pod addresses", false, true);
+        ServiceRoute route = new ServiceRoute("reviews", "reviews", "b", "pod addresses", false, true, null);
         links.report("a", Report.of("i", 3, new LinkReport(Bookinfo.KEY, List.of(route), Map.of(), null)));
         Wish shop = shopCallsReviews();
         assertThat(next()).isEmpty();
@@ -312,7 +314,7 @@ class LinkReconcilerTest {
         links.onRegistration(
                 "b",
                 ClusterRegistration.open("b", Tier.fog, null, null, Map.of(), Map.of())
-                        .withConnectivity(new Connectivity(null, "flat", null, Map.of()))
+                        .withConnectivity(TestRecords.connectivity(null, "flat", null, Map.of()))
                         .asRevoked());
         reviewsAt("10.2.0.6");
 

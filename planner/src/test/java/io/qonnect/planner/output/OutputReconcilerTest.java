@@ -99,11 +99,14 @@ class OutputReconcilerTest {
     void replacesStaleAndWrongRecords() {
         List<ComponentOutputRecord> sent = next();
         sent.forEach(this::echo);
-        Command stale = new Command(FRONT, new Stamp(2, 9), 0, Command.Action.Stop, 0, List.of());
+        Command stale =
+                Command.builder(FRONT, new Stamp(2, 9), 0, Command.Action.Stop).build();
         reconciler.onCommandTail("a", FRONT, Json.bytes(stale));
         assertThat(texts(next())).containsExactly("a front 5.1");
 
-        Command wrong = new Command(FRONT, new Stamp(5, 1), 1, Command.Action.Run, 9, List.of());
+        Command wrong = Command.builder(FRONT, new Stamp(5, 1), 1, Command.Action.Run)
+                .replicas(9)
+                .build();
         reconciler.onCommandTail("a", FRONT, Json.bytes(wrong));
         assertThat(texts(next())).containsExactly("a front 5.1");
     }
@@ -131,7 +134,9 @@ class OutputReconcilerTest {
         OutputReconciler standby = new OutputReconciler();
         standby.onWish(ShopWishes.wish(ShopWishes.one(), 1));
         lead.log.forEach(d -> standby.onDecision(d, null));
-        Command wrong = new Command(FRONT, new Stamp(5, 1), 1, Command.Action.Run, 9, List.of());
+        Command wrong = Command.builder(FRONT, new Stamp(5, 1), 1, Command.Action.Run)
+                .replicas(9)
+                .build();
         standby.onCommandTail("a", FRONT, Json.bytes(wrong));
         standby.checkDirty(100);
 

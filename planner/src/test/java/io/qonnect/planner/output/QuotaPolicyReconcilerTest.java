@@ -31,14 +31,10 @@ class QuotaPolicyReconcilerTest {
     }
 
     private void tenant(String name, boolean deleted, boolean enforced, @Nullable Integer percent) {
-        reconciler.onTenant(new Tenant(
-                name,
-                ++generation,
-                deleted,
-                List.of(),
-                List.of(),
-                List.of(),
-                new Tenant.Quota(null, null, null, null, enforced, percent)));
+        reconciler.onTenant(Tenant.builder(name, ++generation)
+                .deleted(deleted)
+                .quota(new Tenant.Quota(null, null, null, null, enforced, percent))
+                .build());
     }
 
     private static byte[] policy(int percent) {
@@ -124,14 +120,9 @@ class QuotaPolicyReconcilerTest {
     void sendsTheTotalsWhenTheyChange() {
         tenant("shop", false, true, null);
         next();
-        reconciler.onTenant(new Tenant(
-                "shop",
-                ++generation,
-                false,
-                List.of(),
-                List.of(),
-                List.of(),
-                new Tenant.Quota(9, 2000L, 3L, 4L, true, null)));
+        reconciler.onTenant(Tenant.builder("shop", ++generation)
+                .quota(new Tenant.Quota(9, 2000L, 3L, 4L, true, null))
+                .build());
         assertThat(reconciler.next())
                 .singleElement()
                 .extracting(QuotaOutputRecord::value)

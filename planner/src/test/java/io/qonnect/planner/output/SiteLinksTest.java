@@ -10,7 +10,7 @@ import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
-import io.qonnect.kb.link.Connectivity;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.name.AppKey;
@@ -57,7 +57,10 @@ class SiteLinksTest {
         Stream.of(PROVIDERS, SITES, List.of("spare")).flatMap(List::stream).forEach(cluster -> {
             lead.onRegistration(cluster, registration(cluster, Map.of()));
             if (!unread.contains(cluster)) {
-                lead.report(cluster, Report.of("i", 1, new Heartbeat(1000, true, false, null, null, true, null)));
+                lead.report(
+                        cluster,
+                        Report.of(
+                                "i", 1, Heartbeat.builder(1000).takesLinks(true).build()));
                 lead.report(cluster, network());
                 lead.onCaughtUp(cluster);
             }
@@ -73,7 +76,7 @@ class SiteLinksTest {
 
     private static ClusterRegistration registration(String cluster, Map<String, String> distances) {
         return ClusterRegistration.open(cluster, Tier.edge, null, null, Map.of(), Map.of())
-                .withConnectivity(new Connectivity(null, "flat", null, distances));
+                .withConnectivity(TestRecords.connectivity(null, "flat", null, distances));
     }
 
     private static Decision decision(Stamp stamp, Stamp ofCommands) {
@@ -99,7 +102,7 @@ class SiteLinksTest {
     private static Report network(double... millis) {
         List<NetworkReport.Connection> connections = IntStream.range(0, millis.length)
                 .mapToObj(i -> new NetworkReport.Connection(
-                        new ProbePeers.Peer(PROVIDERS.get(i), "pod addresses", "10.9.0.1", 7946),
+                        TestRecords.peer(PROVIDERS.get(i), "pod addresses", "10.9.0.1", 7946),
                         millis[i] < 0 ? null : millis[i],
                         0,
                         millis[i] < 0 ? "no answer" : null))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.document.StrictDocumentParser;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ClusterPlaceholders;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Resources;
@@ -39,7 +38,7 @@ class ClusterValuesRenderingTest {
                         .orElseThrow()
                         .value())
                 .toList();
-        return new ComponentSpec(name, List.of(), 1, Resources.ZERO, ClusterAffinity.ANY, List.of(), nodes);
+        return ComponentSpec.builder(name, 1, Resources.ZERO).manifests(nodes).build();
     }
 
     private static Command render(Map<String, String> values, ComponentSpec component) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -54,8 +53,10 @@ class CommandRendererTest {
         for (String manifest : manifests) {
             nodes.add(Json.mapper().readTree(manifest.replace('\'', '"')));
         }
-        return new ComponentSpec(
-                "reviews", List.of(Tier.fog), 1, Resources.ZERO, ClusterAffinity.ANY, List.of(), nodes);
+        return ComponentSpec.builder("reviews", 1, Resources.ZERO)
+                .tiers(List.of(Tier.fog))
+                .manifests(nodes)
+                .build();
     }
 
     private static JsonNode template(Command command) {
@@ -261,22 +262,18 @@ class CommandRendererTest {
     @Test
     void keepsDifferentReplicasOfWorkloads() throws JsonProcessingException {
         Resources all = new Resources(600, 0, 0, 12);
-        ComponentSpec component = new ComponentSpec(
-                "reviews",
-                List.of(Tier.fog),
-                12,
-                all,
-                new Resources(50, 0, 0, 1),
-                all,
-                ClusterAffinity.ANY,
-                List.of(),
-                component(
+        ComponentSpec component = ComponentSpec.builder("reviews", 12, all)
+                .tiers(List.of(Tier.fog))
+                .largestPod(new Resources(50, 0, 0, 1))
+                .requestOnce(all)
+                .manifests(component(
                                 WEB,
                                 WEB.replace("'web'", "'admin'").replace("5", "1"),
                                 WEB.replace("'web'", "'scaled'").replace("5", "6"),
                                 "{'kind':'HorizontalPodAutoscaler','metadata':{'name':'web'},'spec':{'minReplicas':2,"
                                         + "'scaleTargetRef':{'kind':'Deployment','name':'scaled'}}}")
-                        .manifests());
+                        .manifests())
+                .build();
         Command command = CommandRenderer.run(APP, copy(12, "r.example.org"), component, false);
         assertThat(spec(command, 0).path("replicas").asInt()).isEqualTo(5);
         assertThat(spec(command, 1).path("replicas").asInt()).isEqualTo(1);

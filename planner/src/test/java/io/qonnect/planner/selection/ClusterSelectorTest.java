@@ -2,10 +2,10 @@ package io.qonnect.planner.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.capacity.FreeCapacity;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ClusterSelectorTest {
     private static final Resources POD = new Resources(1_000, 1, 0, 1);
     private static final ComponentSpec WEB =
-            new ComponentSpec("web", List.of(), 1, POD, ClusterAffinity.ANY, List.of(), List.of());
+            ComponentSpec.builder("web", 1, POD).build();
 
     private final RemainingCapacity room = new RemainingCapacity(new ClusterAvailability() {
         @Override
@@ -38,18 +38,18 @@ class ClusterSelectorTest {
         public FreeCapacity free(String cluster, String component) {
             return cluster.equals("grows")
                     ? new FreeCapacity(Resources.ZERO, Resources.ZERO, 0, new ElasticCapacity(8_000, 8, 8_000, 8))
-                    : new FreeCapacity(POD.times(2), POD.times(2), 1);
+                    : new FreeCapacity(POD.times(2), POD.times(2), 1, ElasticCapacity.NONE);
         }
     });
 
     private SelectionResult place(CandidateCluster... candidates) {
         ComponentScores scores =
-                new ComponentScores("web", List.of(candidates), candidates.length, Map.of(), List.of());
+                ComponentScores.withoutOffers("web", List.of(candidates), candidates.length, Map.of(), List.of());
         return new ClusterSelector(WEB, scores, room, new FailedPlacementAttempts(Map.of(), Set.of()), 5).place(false);
     }
 
     private static CandidateCluster candidate(String cluster, double total, int tierRank) {
-        return new CandidateCluster(cluster, total, tierRank, List.of());
+        return TestRecords.candidate(cluster, total, tierRank, List.of());
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.qonnect.planner.selection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
@@ -13,7 +12,6 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.planner.capacity.CapacityLedger;
 import io.qonnect.planner.capacity.FreeCapacity;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -21,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RemainingCapacityTest {
     private static final Resources POD = new Resources(1_000, 0, 0, 1);
     private static final ComponentSpec WEB =
-            new ComponentSpec("web", List.of(), 1, POD, ClusterAffinity.ANY, List.of(), List.of());
+            ComponentSpec.builder("web", 1, POD).build();
 
     private final CapacityLedger ledger = new CapacityLedger();
     private final RemainingCapacity room = new RemainingCapacity(new ClusterAvailability() {
@@ -45,7 +43,13 @@ class RemainingCapacityTest {
         for (int i = 0; i < 5; i++) {
             Resources node = new Resources(4_000, 0, 0, 10);
             ledger.node(
-                    "a", "i", i, new NodeReport("n" + i, true, true, true, node, Resources.ZERO, Map.of(), Map.of()));
+                    "a",
+                    "i",
+                    i,
+                    NodeReport.builder("n" + i)
+                            .allocatable(node)
+                            .requested(Resources.ZERO)
+                            .build());
         }
     }
 
@@ -70,7 +74,7 @@ class RemainingCapacityTest {
 
     private static ComponentSpec web(int replicas, long cpuMillis) {
         Resources pod = new Resources(cpuMillis, 0, 0, 1);
-        return new ComponentSpec("web", List.of(), replicas, pod, ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder("web", replicas, pod).build();
     }
 
     @Test
@@ -91,7 +95,10 @@ class RemainingCapacityTest {
     private static ComponentSpec migrated(int replicas, long cpuMillis) {
         Resources job = new Resources(3_000, 0, 0, 1);
         Resources both = job.plus(new Resources(cpuMillis, 0, 0, 1));
-        return new ComponentSpec("web", List.of(), replicas, both, job, job, ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder("web", replicas, both)
+                .largestPod(job)
+                .requestOnce(job)
+                .build();
     }
 
     @Test
@@ -115,7 +122,10 @@ class RemainingCapacityTest {
     private static ComponentSpec own(int pods, long cpuMillis) {
         Resources pod = new Resources(cpuMillis, 0, 0, 1);
         Resources all = pod.times(pods);
-        return new ComponentSpec("web", List.of(), pods, all, pod, all, ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder("web", pods, all)
+                .largestPod(pod)
+                .requestOnce(all)
+                .build();
     }
 
     @Test

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DecisionLogTrimPlannerTest {
-    private final TrimLog log = new TrimLog(new TrimLimits(40, 4));
+    private final TrimLog log = new TrimLog(TrimLimits.fixed(40, 4));
 
     private void busy(int records) {
         for (int i = 0; i < records; i++) {
@@ -136,7 +136,7 @@ class DecisionLogTrimPlannerTest {
 
     @Test
     void refreshesFewAtATime() {
-        TrimLog many = new TrimLog(new TrimLimits(1, 4));
+        TrimLog many = new TrimLog(TrimLimits.fixed(1, 4));
         many.trimming.onStartOffset(0);
         for (int i = 0; i < 60; i++) {
             many.change("app-" + i);

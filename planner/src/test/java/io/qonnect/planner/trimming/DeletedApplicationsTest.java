@@ -42,7 +42,7 @@ class DeletedApplicationsTest {
 
     @Test
     void keepsLimitsThatAnOperatorHasSet() {
-        assertThat(createAndDelete(new TrimLimits(100_000, 20), 10_000, 9_990).start)
+        assertThat(createAndDelete(TrimLimits.fixed(100_000, 20), 10_000, 9_990).start)
                 .isZero();
     }
 

@@ -11,7 +11,7 @@ import java.util.Random;
  * trimmed log's length is bounded.
  */
 class TrimPlannerPropertyTest {
-    private static final TrimLimits LIMITS = new TrimLimits(60, 8);
+    private static final TrimLimits LIMITS = TrimLimits.fixed(60, 8);
     private static final int APPLICATIONS = 30;
 
     @Seeds(200)

@@ -17,16 +17,11 @@ import io.qonnect.qos.pool.NodePoolView;
  * @param needs what decides on which nodes the pods can run
  */
 public record Demand(Resources request, double gpus, boolean wholeNode, NodeNeeds needs) {
-    public static final Demand NODE = new Demand(Resources.ZERO, 0, true);
-
-    /** Creates the demand of pods that say nothing about nodes. */
-    public Demand(Resources request, double gpus, boolean wholeNode) {
-        this(request, gpus, wholeNode, NodeNeeds.NONE);
-    }
+    public static final Demand NODE = new Demand(Resources.ZERO, 0, true, NodeNeeds.NONE);
 
     /** Creates the demand of pods without GPUs. */
-    public Demand(Resources request) {
-        this(request, 0, false);
+    public static Demand of(Resources request) {
+        return new Demand(request, 0, false, NodeNeeds.NONE);
     }
 
     /** Returns the demand of the pods that a component's manifests ask for. */

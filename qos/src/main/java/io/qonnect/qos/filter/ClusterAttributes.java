@@ -33,10 +33,6 @@ public record ClusterAttributes(
         List<String> untrustedLabels,
         boolean onlyNamedSecrets,
         Set<String> declaredLabels) {
-    /** Creates the attributes of a cluster that may get the Secrets of every component that allows it. */
-    public ClusterAttributes(String name, Tier tier, Map<String, String> labels, List<String> untrustedLabels) {
-        this(name, tier, labels, untrustedLabels, false, Set.of());
-    }
 
     public static ClusterAttributes of(ClusterProfile profile) {
         return new ClusterAttributes(

@@ -27,7 +27,7 @@ final class CarbonObjectiveCalculator implements ObjectiveCalculator {
                         .noneMatch(cluster -> cluster.fact(Metric.PUE).isUsable())) {
             return competitors.stream()
                     .map(charges::intensity)
-                    .map(new MetricObjectiveCalculator(Metric.CARBON)::valueOf)
+                    .map(MetricObjectiveCalculator.of(Metric.CARBON)::valueOf)
                     .toList();
         }
         boolean assumesPower = !demand.wholeNode()

@@ -9,8 +9,8 @@ import java.util.List;
 /** Values of an objective that compares a single metric. */
 record MetricObjectiveCalculator(String metric, boolean higherIsBetter) implements ObjectiveCalculator {
 
-    MetricObjectiveCalculator(Metric metric) {
-        this(metric.id(), metric.higherIsBetter());
+    static MetricObjectiveCalculator of(Metric metric) {
+        return new MetricObjectiveCalculator(metric.id(), metric.higherIsBetter());
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class ObjectiveCalculators {
             Objective.cost, new CostObjectiveCalculator(),
             Objective.performance, new PerformanceObjectiveCalculator(),
             Objective.carbon, new CarbonObjectiveCalculator(),
-            Objective.latency, new MetricObjectiveCalculator(Metric.LATENCY));
+            Objective.latency, MetricObjectiveCalculator.of(Metric.LATENCY));
 
     private ObjectiveCalculators() {}
 

@@ -89,7 +89,7 @@ public final class NodePoolView {
     }
 
     private static Fact measured(Metric metric, double value) {
-        return new Fact(value, metric.unit(), FactState.Fresh, "measured", null, null);
+        return Fact.builder(value, metric.unit(), FactState.Fresh, "measured").build();
     }
 
     private static boolean isDeclared(@Nullable Fact fact) {

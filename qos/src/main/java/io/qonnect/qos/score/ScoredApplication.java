@@ -73,19 +73,16 @@ final class ScoredApplication {
             return wish;
         }
         List<ComponentSpec> components = spec.components().stream()
-                .map(c -> new ComponentSpec(
-                                c.name(),
-                                c.tiers(),
-                                c.replicas(),
-                                c.request(),
-                                c.largestPod(),
-                                c.requestOnce(),
-                                c.affinity(),
-                                c.connectivity(),
-                                List.of())
-                        .withMovedTo(c.movedTo())
-                        .withSpread(c.spread())
-                        .withData(c.data()))
+                .map(c -> ComponentSpec.builder(c.name(), c.replicas(), c.request())
+                        .tiers(c.tiers())
+                        .largestPod(c.largestPod())
+                        .requestOnce(c.requestOnce())
+                        .affinity(c.affinity())
+                        .connectivity(c.connectivity())
+                        .movedTo(c.movedTo())
+                        .spread(c.spread())
+                        .data(c.data())
+                        .build())
                 .toList();
         ApplicationSpec bare = new ApplicationSpec(
                 components,
@@ -94,8 +91,16 @@ final class ScoredApplication {
                 spec.fencing(),
                 spec.minImprovementPercent(),
                 spec.cooldownSeconds(),
+                null,
+                Map.of(),
+                true,
+                List.of(),
+                Map.of(),
                 null);
-        return new Wish(wish.application(), wish.generation(), wish.hash(), wish.deleted(), bare);
+        return Wish.builder(wish.application(), wish.generation(), wish.hash())
+                .deleted(wish.deleted())
+                .spec(bare)
+                .build();
     }
 
     /** Returns the clusters that the lead found full, by component. */

@@ -5,7 +5,6 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.charge.Demand;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -37,41 +36,7 @@ public record ScoreRequest(
         ScoringTimeContext timing,
         Map<String, Demand> demands,
         Map<String, List<Set<String>>> slots) {
-    /** Creates a request in which every component runs the pods that its manifests ask for. */
-    public ScoreRequest(
-            AppKey application,
-            long generation,
-            ApplicationSpec spec,
-            Collection<ClusterProfile> profiles,
-            long profileOffset,
-            Map<String, Set<String>> present,
-            Map<String, Set<String>> full,
-            ScoringTimeContext timing) {
-        this(application, generation, spec, profiles, profileOffset, present, full, timing, Map.of(), Map.of());
-    }
 
-    /**
-     * Creates a request without a current time. Use this only if no cluster has values that vary over time, such as
-     * hourly prices.
-     */
-    public ScoreRequest(
-            AppKey application,
-            long generation,
-            ApplicationSpec spec,
-            Collection<ClusterProfile> profiles,
-            long profileOffset,
-            Map<String, Set<String>> present,
-            Map<String, Set<String>> full) {
-        this(
-                application,
-                generation,
-                spec,
-                profiles,
-                profileOffset,
-                present,
-                full,
-                ScoringTimeContext.at(Instant.EPOCH));
-    }
     /**
      * Returns a copy of the request in which values that were announced in advance have taken effect. For example, a
      * request at 14:00 uses the price announced for 14:00, even if the {@link ClusterProfile} was written earlier.

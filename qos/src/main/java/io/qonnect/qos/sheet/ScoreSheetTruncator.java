@@ -74,7 +74,7 @@ final class ScoreSheetTruncator {
         int bytes = listing.bytes() - ScoreSheetSizeEstimator.of(component, reasons, rejections);
         List<ScoredCluster> listed = trimToFit(listed(open, listing), listing, bytes);
         List<CandidateCluster> candidates = candidates(listed, listing, bytes);
-        return new ComponentScores(component, candidates, open.size(), reasons, rejections);
+        return ComponentScores.withoutOffers(component, candidates, open.size(), reasons, rejections);
     }
 
     private static Rejected passedOver(String cluster) {

@@ -40,7 +40,7 @@ public final class Scorer {
 
     /** Creates the score sheet of a deleted application. */
     public static ScoreSheet deleted(AppKey application, long generation, long profileOffset) {
-        return new ScoreSheet(application, generation, profileOffset, RankingAlgorithm.Borda, true, List.of());
+        return new ScoreSheet(application, generation, profileOffset, RankingAlgorithm.Borda, true, List.of(), null);
     }
 
     /**
@@ -83,7 +83,7 @@ public final class Scorer {
         String name = component.name();
         if (component.runsAtAllSites()) {
             // the lead finds the sites by tiers and affinity alone, and only needs to see that this version was scored
-            return new ComponentScores(name, List.of(), 0, Map.of(), List.of());
+            return ComponentScores.withoutOffers(name, List.of(), 0, Map.of(), List.of());
         }
         FeasibilityResult selection = FeasibilityResult.of(request, component, method.isPresent());
         List<ScoredCluster> ranked = ranked(request, component, selection, method);

@@ -26,13 +26,8 @@ public record ScoringTimeContext(
     /** Duration that is assumed for the first move of a component. */
     private static final Duration FIRST_MOVE = Duration.ofMinutes(1);
 
-    /** Creates a context for an application whose data does not move for a gain. */
-    public ScoringTimeContext(Instant now, Map<String, Duration> moveTimes, Map<String, Set<String>> changed) {
-        this(now, moveTimes, changed, Map.of());
-    }
-
     public static ScoringTimeContext at(Instant now) {
-        return new ScoringTimeContext(now, Map.of(), Map.of());
+        return new ScoringTimeContext(now, Map.of(), Map.of(), Map.of());
     }
 
     Duration moveTime(String component) {

@@ -3,7 +3,6 @@ package io.qonnect.qos.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -17,8 +16,8 @@ import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.qos.ProfileEdit;
-import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.TestScoreRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +71,7 @@ class PlacementExplainerTest {
     }
 
     private static ComponentScores web(CandidateCluster... candidates) {
-        return new ComponentScores("web", List.of(candidates), candidates.length, Map.of(), List.of());
+        return ComponentScores.withoutOffers("web", List.of(candidates), candidates.length, Map.of(), List.of());
     }
 
     @Test
@@ -148,14 +147,9 @@ class PlacementExplainerTest {
 
     @Test
     void saysThatTheTierDecides() {
-        ComponentSpec either = new ComponentSpec(
-                "reviews",
-                List.of(Tier.fog, Tier.cloud),
-                1,
-                Bookinfo.REQUEST,
-                ClusterAffinity.ANY,
-                List.of(),
-                List.of());
+        ComponentSpec either = ComponentSpec.builder("reviews", 1, Bookinfo.REQUEST)
+                .tiers(List.of(Tier.fog, Tier.cloud))
+                .build();
         List<ClusterProfile> profiles = List.of(
                 PaperTestbed.profile(Tier.fog, Kind.performance), PaperTestbed.profile(Tier.cloud, Kind.energy));
         ApplicationSpec spec =
@@ -217,7 +211,7 @@ class PlacementExplainerTest {
     }
 
     private static ComponentScores score(ApplicationSpec spec, List<ClusterProfile> profiles) {
-        return Scorer.score(new ScoreRequest(Bookinfo.KEY, 1, spec, profiles, 0, Map.of(), Map.of()))
+        return Scorer.score(TestScoreRequests.request(Bookinfo.KEY, 1, spec, profiles, 0, Map.of(), Map.of()))
                 .component("reviews")
                 .orElseThrow();
     }
@@ -225,9 +219,10 @@ class PlacementExplainerTest {
     @Test
     void saysThatAMoveIsForAnnouncedValues() {
         ComponentScores now = reviews(Objective.energy);
-        MoveProposals ahead = new MoveProposals("fog-energy", List.of(new MoveProposals.Offer("fog-cost", 31)), null);
+        MoveProposals ahead =
+                new MoveProposals("fog-energy", List.of(new MoveProposals.Offer("fog-cost", 31, null)), null);
         MoveProposals present =
-                new MoveProposals("fog-cost", List.of(new MoveProposals.Offer("fog-energy", 6.4)), null);
+                new MoveProposals("fog-cost", List.of(new MoveProposals.Offer("fog-energy", 6.4, null)), null);
 
         assertThat(PlacementExplainer.ofMove(now.with(ahead), "fog-cost", "fog-energy", open -> true)
                         .get(0))

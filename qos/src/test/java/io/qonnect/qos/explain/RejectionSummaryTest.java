@@ -29,8 +29,8 @@ class RejectionSummaryTest {
 
     @Test
     void aPendingComponentIsExplainedByItsCodesOnlyIfTheyCountClusters() {
-        var nowhere = new PendingComponent("web", Map.of("TierMismatch", 6), "web fits nowhere now: 6 TierMismatch.");
-        var failed = new PendingComponent("web", Map.of(PendingComponent.REPEATEDLY_FAILED, 3), "web failed 3 times.");
+        var nowhere = PendingComponent.of("web", Map.of("TierMismatch", 6), "web fits nowhere now: 6 TierMismatch.");
+        var failed = PendingComponent.of("web", Map.of(PendingComponent.REPEATEDLY_FAILED, 3), "web failed 3 times.");
 
         assertThat(RejectionSummary.whyPending(nowhere)).isEqualTo("6 clusters are in another tier");
         assertThat(RejectionSummary.whyPending(failed)).isEqualTo("web failed 3 times");

@@ -16,8 +16,8 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.qos.ProfileEdit;
-import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.TestScoreRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ class SentencePropertyTest {
             Random random = new Random(seed);
             ApplicationSpec spec = spec(random);
             ComponentScores scores = Scorer.score(
-                            new ScoreRequest(Bookinfo.KEY, 1, spec, clusters(random), 0, Map.of(), Map.of()))
+                            TestScoreRequests.request(Bookinfo.KEY, 1, spec, clusters(random), 0, Map.of(), Map.of()))
                     .component("reviews")
                     .orElseThrow();
             List<String> sentences = sentences(scores, spec.qos().algorithm());

@@ -19,8 +19,8 @@ import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.qos.ProfileEdit;
-import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.TestScoreRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -98,7 +98,7 @@ class ValueOriginExplainerTest {
 
     @Test
     void namesTheCurrenciesThatLackARate() {
-        Fact dollars = new Fact(0.3, "USD/h", FactState.Fresh, "bill", null, null);
+        Fact dollars = Fact.builder(0.3, "USD/h", FactState.Fresh, "bill").build();
         ClusterProfile[] both = Stream.of("a", "b")
                 .map(name -> ProfileEdit.fact(
                         ProfileEdit.fact(cluster(name), Metric.COST, dollars), Metric.ENERGY_PRICE, 0.1))
@@ -171,7 +171,9 @@ class ValueOriginExplainerTest {
         return ProfileEdit.fact(
                 cluster(name),
                 Metric.CARBON,
-                new Fact(grams, Metric.CARBON.unit(), FactState.Fresh, "grid", null, null).withKind(kind));
+                Fact.builder(grams, Metric.CARBON.unit(), FactState.Fresh, "grid")
+                        .kind(kind)
+                        .build());
     }
 
     private static ClusterProfile estimated(String name) {
@@ -186,7 +188,7 @@ class ValueOriginExplainerTest {
     }
 
     private static ComponentScores score(ApplicationSpec spec, ClusterProfile... profiles) {
-        return Scorer.score(new ScoreRequest(Bookinfo.KEY, 1, spec, List.of(profiles), 0, Map.of(), Map.of()))
+        return Scorer.score(TestScoreRequests.request(Bookinfo.KEY, 1, spec, List.of(profiles), 0, Map.of(), Map.of()))
                 .component("reviews")
                 .orElseThrow();
     }

@@ -68,31 +68,31 @@ class ClusterFilterChainTest {
     @Test
     void refusesWhatTheAffinityLeavesOut() {
         assertNo(
-                affine(new ClusterAffinity(List.of(), Map.of(), List.of("fog-energy"))),
+                affine(ClusterAffinity.of(List.of(), Map.of(), List.of("fog-energy"))),
                 ENERGY,
                 FOG,
                 RejectionCode.NOT_IN_AFFINITY,
                 "fog-energy is excluded by name (clusterAffinity of reviews).");
         assertNo(
-                affine(new ClusterAffinity(List.of("fog-cost"), Map.of(), List.of())),
+                affine(ClusterAffinity.of(List.of("fog-cost"), Map.of(), List.of())),
                 ENERGY,
                 FOG,
                 RejectionCode.NOT_IN_AFFINITY,
                 "fog-energy is not one of the named clusters (clusterAffinity of reviews).");
         assertNo(
-                affine(new ClusterAffinity(List.of(), Map.of("character", "cost"), List.of())),
+                affine(ClusterAffinity.of(List.of(), Map.of("character", "cost"), List.of())),
                 ENERGY,
                 FOG,
                 RejectionCode.NOT_IN_AFFINITY,
                 "fog-energy has label character=energy, wanted is cost (clusterAffinity of reviews).");
         assertNo(
-                affine(new ClusterAffinity(List.of(), Map.of("zone", "b"), List.of())),
+                affine(ClusterAffinity.of(List.of(), Map.of("zone", "b"), List.of())),
                 ENERGY,
                 FOG,
                 RejectionCode.NOT_IN_AFFINITY,
                 "fog-energy has no label zone, wanted is b (clusterAffinity of reviews).");
         assertThat(check(
-                        affine(new ClusterAffinity(List.of("fog-energy"), Map.of("tier", "fog"), List.of("x"))),
+                        affine(ClusterAffinity.of(List.of("fog-energy"), Map.of("tier", "fog"), List.of("x"))),
                         ENERGY,
                         FOG,
                         false))
@@ -226,7 +226,7 @@ class ClusterFilterChainTest {
     @Test
     void wantsRoomForOnePodOnTheLargestNode() {
         Capacity split = new Capacity(
-                2, new Resources(6000, 8L << 30, 0, 110), Resources.ZERO, new Resources(3000, 4L << 30, 0, 55));
+                2, new Resources(6000, 8L << 30, 0, 110), Resources.ZERO, new Resources(3000, 4L << 30, 0, 55), null);
         assertNo(
                 with(List.of(Tier.fog), 1, new Resources(1000, 5L << 30, 0, 1)),
                 ENERGY,
@@ -237,7 +237,8 @@ class ClusterFilterChainTest {
 
     @Test
     void thePodsOfOneReplicaMayBeOnSeveralNodes() {
-        Capacity five = new Capacity(5, new Resources(20_000, 0, 0, 50), Resources.ZERO, new Resources(4000, 0, 0, 10));
+        Capacity five =
+                new Capacity(5, new Resources(20_000, 0, 0, 50), Resources.ZERO, new Resources(4000, 0, 0, 10), null);
         ClusterProfile cluster = ProfileEdit.capacity(FOG, five);
         assertThat(check(job(new Resources(1000, 0, 0, 1)), ENERGY, cluster, false))
                 .isEqualTo(Feasibility.FEASIBLE);
@@ -251,8 +252,10 @@ class ClusterFilterChainTest {
 
     private static ComponentSpec job(Resources pod) {
         Resources all = new Resources(10_000, 0, 0, 10);
-        return new ComponentSpec(
-                "reviews", List.of(Tier.fog), 1, all, pod, null, ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder("reviews", 1, all)
+                .tiers(List.of(Tier.fog))
+                .largestPod(pod)
+                .build();
     }
 
     @Test
@@ -270,8 +273,11 @@ class ClusterFilterChainTest {
     private static ComponentSpec migrated(int replicas, long cpu, long jobCpu) {
         Resources job = new Resources(jobCpu, 0, 0, 1);
         Resources both = job.plus(new Resources(cpu, 0, 0, 1));
-        return new ComponentSpec(
-                "reviews", List.of(Tier.fog), replicas, both, job, job, ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder("reviews", replicas, both)
+                .tiers(List.of(Tier.fog))
+                .largestPod(job)
+                .requestOnce(job)
+                .build();
     }
 
     @Test
@@ -280,7 +286,8 @@ class ClusterFilterChainTest {
                 1,
                 new Resources(1000, 1L << 30, 0, 10),
                 new Resources(2000, 0, 0, 1),
-                new Resources(-1000, 1L << 30, 0, 9));
+                new Resources(-1000, 1L << 30, 0, 9),
+                null);
         ClusterProfile cluster = ProfileEdit.capacity(FOG, overcommitted);
         assertThat(check(with(List.of(Tier.fog), 1, new Resources(0, 1L << 20, 0, 1)), ENERGY, cluster, false))
                 .isEqualTo(Feasibility.FEASIBLE);
@@ -356,11 +363,14 @@ class ClusterFilterChainTest {
     }
 
     private static ComponentSpec with(List<Tier> tiers, int replicas, Resources request) {
-        return new ComponentSpec("reviews", tiers, replicas, request, ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder("reviews", replicas, request).tiers(tiers).build();
     }
 
     private static ComponentSpec affine(ClusterAffinity affinity) {
-        return new ComponentSpec("reviews", List.of(Tier.fog), 1, Resources.ZERO, affinity, List.of(), List.of());
+        return ComponentSpec.builder("reviews", 1, Resources.ZERO)
+                .tiers(List.of(Tier.fog))
+                .affinity(affinity)
+                .build();
     }
 
     private static Feasibility check(ComponentSpec component, QosSpec qos, ClusterProfile cluster, boolean present) {

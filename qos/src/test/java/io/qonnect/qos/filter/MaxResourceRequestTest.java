@@ -3,7 +3,6 @@ package io.qonnect.qos.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Capacity;
@@ -29,19 +28,19 @@ class MaxResourceRequestTest {
         SpecBuilder builder = new SpecBuilder().only(Objective.energy);
         for (int i = 0; i <= random.nextInt(3); i++) {
             Resources once = random.nextBoolean() ? amounts(random, 0) : null;
-            builder.component(new ComponentSpec(
-                    "c" + i,
-                    List.of(Tier.fog),
-                    random.nextInt(3),
-                    once == null ? amounts(random, 0) : amounts(random, 0).plus(once),
-                    random.nextBoolean() ? amounts(random, 0) : null,
-                    once,
-                    ClusterAffinity.ANY,
-                    List.of(),
-                    List.of()));
+            builder.component(ComponentSpec.builder(
+                            "c" + i,
+                            random.nextInt(3),
+                            once == null
+                                    ? amounts(random, 0)
+                                    : amounts(random, 0).plus(once))
+                    .tiers(List.of(Tier.fog))
+                    .largestPod(random.nextBoolean() ? amounts(random, 0) : null)
+                    .requestOnce(once)
+                    .build());
         }
         ApplicationSpec spec = builder.build();
-        Capacity capacity = new Capacity(1, amounts(random, 2), amounts(random, 0), amounts(random, -1));
+        Capacity capacity = new Capacity(1, amounts(random, 2), amounts(random, 0), amounts(random, -1), null);
         ClusterProfile cluster = ProfileEdit.capacity(FOG, capacity);
         assertThat(MaxResourceRequest.of(spec).fitsIn(capacity))
                 .isEqualTo(spec.components().stream()
@@ -59,8 +58,9 @@ class MaxResourceRequestTest {
         Random random = new Random(seed);
         SpecBuilder builder = new SpecBuilder().only(Objective.energy);
         for (int i = 0; i < 2; i++) {
-            builder.component(new ComponentSpec(
-                    "c" + i, List.of(Tier.fog), 1, amounts(random, 0), ClusterAffinity.ANY, List.of(), List.of()));
+            builder.component(ComponentSpec.builder("c" + i, 1, amounts(random, 0))
+                    .tiers(List.of(Tier.fog))
+                    .build());
         }
         ApplicationSpec spec = builder.build();
         ElasticCapacity growth =

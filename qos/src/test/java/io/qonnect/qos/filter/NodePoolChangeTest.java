@@ -35,15 +35,9 @@ class NodePoolChangeTest {
 
     private static NodePool pool(String name, int gpus, double price) {
         ValueTrend.Range range = ValueTrend.Range.of(price);
-        Fact fact = new Fact(
-                price,
-                "EUR/h",
-                FactState.Fresh,
-                "bill",
-                null,
-                null,
-                new ValueTrend(Instant.MAX, range, range, null, ValueTrend.Outlook.None, List.of()),
-                null);
+        Fact fact = Fact.builder(price, "EUR/h", FactState.Fresh, "bill")
+                .course(new ValueTrend(Instant.MAX, range, range, null, ValueTrend.Outlook.None, List.of()))
+                .build();
         return new NodePool(
                 name,
                 1,

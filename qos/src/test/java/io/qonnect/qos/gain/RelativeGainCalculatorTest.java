@@ -13,8 +13,8 @@ import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.qos.ProfileEdit;
-import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.TestScoreRequests;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.data.Offset;
@@ -80,8 +80,8 @@ class RelativeGainCalculatorTest {
     }
 
     private static double gain(SpecBuilder wish, ClusterProfile here, ClusterProfile there) {
-        List<CandidateCluster> candidates = Scorer.score(
-                        new ScoreRequest(Bookinfo.KEY, 1, wish.build(), List.of(here, there), 0, Map.of(), Map.of()))
+        List<CandidateCluster> candidates = Scorer.score(TestScoreRequests.request(
+                        Bookinfo.KEY, 1, wish.build(), List.of(here, there), 0, Map.of(), Map.of()))
                 .component("reviews")
                 .orElseThrow()
                 .candidates();

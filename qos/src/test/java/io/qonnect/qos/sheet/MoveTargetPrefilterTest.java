@@ -53,7 +53,8 @@ class MoveTargetPrefilterTest {
                     .filter(profile -> profile.cluster().equals(present) || random.nextInt(3) > 0)
                     .toList();
             List<CandidateCluster> ranked = Scorer.scoreAllClusters(
-                            new ScoreRequest(Bookinfo.KEY, 1, spec, some, 0, Map.of("web", Set.of(present)), Map.of()),
+                            TestScoreRequests.request(
+                                    Bookinfo.KEY, 1, spec, some, 0, Map.of("web", Set.of(present)), Map.of()),
                             component)
                     .candidates();
             CandidateCluster here = ranked.stream()
@@ -81,8 +82,11 @@ class MoveTargetPrefilterTest {
         ComponentSpec any = Bookinfo.component("web", Tier.fog);
         List<Tier> tiers = random.nextBoolean() ? List.of() : PaperTestbed.TIERS;
         SpecBuilder spec = new SpecBuilder()
-                .component(
-                        new ComponentSpec("web", tiers, 1, any.request(), any.affinity(), List.of(), any.manifests()))
+                .component(ComponentSpec.builder("web", 1, any.request())
+                        .tiers(tiers)
+                        .affinity(any.affinity())
+                        .manifests(any.manifests())
+                        .build())
                 .algorithm(ALGORITHMS.get(random.nextInt(ALGORITHMS.size())))
                 .minImprovementPercent(1 + random.nextInt(20))
                 .only(Objective.cost);

@@ -3,7 +3,6 @@ package io.qonnect.qos.sheet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Constraint.Op;
 import io.qonnect.kb.application.Objective;
@@ -203,7 +202,7 @@ class ScorerPropertyTest {
 
     private static SpecBuilder builder(Random random) {
         ComponentSpec component =
-                new ComponentSpec("one", List.of(), 1, Bookinfo.REQUEST, ClusterAffinity.ANY, List.of(), List.of());
+                ComponentSpec.builder("one", 1, Bookinfo.REQUEST).build();
         SpecBuilder builder = new SpecBuilder()
                 .component(component)
                 .whenUnknown(random.nextBoolean() ? UnknownValuePolicy.Ignore : UnknownValuePolicy.Penalize);
@@ -214,7 +213,7 @@ class ScorerPropertyTest {
     }
 
     private static ComponentScores score(ApplicationSpec spec, List<ClusterProfile> profiles) {
-        ScoreRequest request = new ScoreRequest(Bookinfo.KEY, 1, spec, profiles, 0, Map.of(), Map.of());
+        ScoreRequest request = TestScoreRequests.request(Bookinfo.KEY, 1, spec, profiles, 0, Map.of(), Map.of());
         return Scorer.score(request).components().get(0);
     }
 

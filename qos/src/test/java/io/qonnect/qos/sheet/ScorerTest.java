@@ -3,7 +3,6 @@ package io.qonnect.qos.sheet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Objective;
@@ -20,6 +19,7 @@ import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.PaperTestbed.Kind;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ClusterRejection;
@@ -70,7 +70,7 @@ class ScorerTest {
                 sheet.component("reviews").orElseThrow().candidates().get(0);
         assertThat(best.terms())
                 .containsExactly(new ScoreTerm(
-                        Objective.energy, 2.4042, "W", 1, 1, 1, FactState.Fresh, "declared", null, Map.of()));
+                        Objective.energy, 2.4042, "W", 1, 1, 1, FactState.Fresh, "declared", null, Map.of(), 0, null));
         assertThat(sheet.components()).allSatisfy(c -> {
             assertThat(c.candidates())
                     .hasSize(3)
@@ -388,7 +388,7 @@ class ScorerTest {
     @Test
     void aDeletedApplicationHasASheetWithoutComponents() {
         assertThat(Scorer.deleted(Bookinfo.KEY, 9, 4))
-                .isEqualTo(new ScoreSheet(Bookinfo.KEY, 9, 4, RankingAlgorithm.Borda, true, List.of()));
+                .isEqualTo(TestRecords.sheet(Bookinfo.KEY, 9, 4, RankingAlgorithm.Borda, true, List.of()));
     }
 
     private static List<ClusterProfile> many(int count) {
@@ -405,7 +405,9 @@ class ScorerTest {
     }
 
     private static ComponentSpec component(List<Tier> tiers) {
-        return new ComponentSpec("reviews", tiers, 1, Bookinfo.REQUEST, ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder("reviews", 1, Bookinfo.REQUEST)
+                .tiers(tiers)
+                .build();
     }
 
     private static SpecBuilder spec(ComponentSpec component) {
@@ -421,7 +423,7 @@ class ScorerTest {
             List<ClusterProfile> profiles,
             Map<String, Set<String>> present,
             Map<String, Set<String>> full) {
-        return new ScoreRequest(Bookinfo.KEY, 7, spec, profiles, 42, present, full);
+        return TestScoreRequests.request(Bookinfo.KEY, 7, spec, profiles, 42, present, full);
     }
 
     private static List<String> totals(ComponentScores scores) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.StatedTraffic;
 import io.qonnect.kb.decision.MeasuredTraffic;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.reading.TrafficDirection;
 import io.qonnect.kb.score.EgressPrices;
 import java.util.List;
@@ -71,7 +72,7 @@ class TrafficPriceCalculatorTest {
 
     @Test
     void aMeasurementReplacesOnlyItsOwnDirectionOfItsOwnConnection() {
-        Dependency call = new Dependency("db", "db", 80)
+        Dependency call = TestRecords.dependency("db", "db", 80)
                 .withTraffic(new StatedTraffic(new StatedTraffic.Rate(100, "100 B/s"), null, null));
         List<MeasuredTraffic> measured = List.of(
                 new MeasuredTraffic("job", "db", TrafficDirection.requests, 1, 1, 60),

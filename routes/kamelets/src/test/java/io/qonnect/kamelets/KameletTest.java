@@ -158,7 +158,7 @@ class KameletTest {
         for (Event.Severity severity : List.of(Event.Severity.Normal, Event.Severity.Warning)) {
             send(
                     Topics.EVENTS,
-                    Json.bytes(new Event(Instant.EPOCH, severity, "Tried", "a test", null, null, null, "tried")));
+                    Json.bytes(Event.of(Instant.EPOCH, severity, "Tried", "a test", null, null, null, "tried")));
         }
         String heard = Objects.requireNonNull(HEARD.poll(60, TimeUnit.SECONDS), "no event was received");
         assertThat(heard).contains("\"severity\":\"Warning\"").contains("\"reason\":\"Tried\"");
@@ -170,8 +170,7 @@ class KameletTest {
         for (String reason : List.of("CopyServing", "MoveStarted")) {
             send(
                     Topics.EVENTS,
-                    Json.bytes(new Event(
-                            Instant.EPOCH, Event.Severity.Normal, reason, "a test", null, null, null, "tried")));
+                    Json.bytes(Event.of(Instant.EPOCH, Event.Severity.Normal, reason, "a test", null, null, null, "tried")));
         }
 
         assertThat(MOVES.poll(60, TimeUnit.SECONDS)).contains("\"reason\":\"MoveStarted\"");

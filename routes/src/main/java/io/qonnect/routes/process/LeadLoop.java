@@ -339,6 +339,6 @@ public final class LeadLoop {
     }
 
     private InputArrival now() {
-        return new InputArrival(System.nanoTime(), Instant.now());
+        return InputArrival.untraced(System.nanoTime(), Instant.now());
     }
 }

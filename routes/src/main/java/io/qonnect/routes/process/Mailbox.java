@@ -39,7 +39,7 @@ public final class Mailbox {
 
     /** Adds an input for the decision logic with the present time, without blocking. */
     public void postInput(LeadInput input) {
-        post(new LeadLoopMessage.CoreInput(new InputArrival(System.nanoTime(), Instant.now()), input));
+        post(new LeadLoopMessage.CoreInput(InputArrival.untraced(System.nanoTime(), Instant.now()), input));
     }
 
     /** Returns the next items; null = none arrived within {@code waitNanos}. */

@@ -31,7 +31,7 @@ class EventAndRescoreSenderTest {
             synchronized (producer) {
                 outbox.rescore(new RescoreRequest(AppKey.parse("shop"), 1, Map.of()));
                 outbox.rescore(new RescoreRequest(AppKey.parse("blog"), 1, Map.of()));
-                outbox.event(new Event(Instant.EPOCH, Event.Severity.Normal, "Placed", "lead-1", null, null, null, ""));
+                outbox.event(Event.of(Instant.EPOCH, Event.Severity.Normal, "Placed", "lead-1", null, null, null, ""));
             }
             assertThat(recordsAtFlush.poll(20, TimeUnit.SECONDS)).isEqualTo(2);
         }

@@ -47,8 +47,11 @@ class RecordDecoderTest {
         assertThat(tombstone(Topics.BASELINES, "shop/shop"))
                 .contains(new LeadLoopMessage.CoreInput(
                         new InputArrival(7, Instant.EPOCH, null), new LeadInput.BaselineRead(shop, null)));
-        assertThatThrownBy(() ->
-                        decode(Topics.BASELINES, "shop/shop", Json.bytes(new Wish(shop, 1, "deleted", true, null))))
+        assertThatThrownBy(() -> decode(
+                        Topics.BASELINES,
+                        "shop/shop",
+                        Json.bytes(
+                                Wish.builder(shop, 1, "deleted").deleted(true).build())))
                 .isInstanceOf(UnreadableRecordException.class);
     }
 

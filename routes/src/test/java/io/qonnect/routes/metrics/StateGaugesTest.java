@@ -45,7 +45,9 @@ class StateGaugesTest {
                         .withReplicas(generation))
                 .build()
                 .withRollout(WAVES);
-        lead.wish(new Wish(LeadFixture.APP, generation, ApplicationSpecHasher.of(spec), false, spec));
+        lead.wish(Wish.builder(LeadFixture.APP, generation, ApplicationSpecHasher.of(spec))
+                .spec(spec)
+                .build());
         lead.sheet("till shop-1=0.9");
     }
 

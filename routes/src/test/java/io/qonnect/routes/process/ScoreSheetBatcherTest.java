@@ -3,6 +3,7 @@ package io.qonnect.routes.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.RankingAlgorithm;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.lead.InputArrival;
@@ -37,7 +38,7 @@ class ScoreSheetBatcherTest {
     }
 
     private static LeadLoopMessage.CoreInput sheet(String application) {
-        ScoreSheet sheet = new ScoreSheet(AppKey.parse(application), 1, 7, RankingAlgorithm.Borda, false, List.of());
-        return new LeadLoopMessage.CoreInput(new InputArrival(0, Instant.EPOCH), new LeadInput.SheetRead(sheet));
+        ScoreSheet sheet = TestRecords.sheet(AppKey.parse(application), 1, 7, RankingAlgorithm.Borda, false, List.of());
+        return new LeadLoopMessage.CoreInput(InputArrival.untraced(0, Instant.EPOCH), new LeadInput.SheetRead(sheet));
     }
 }

@@ -49,11 +49,8 @@ public final class MetricSourceFileReader {
     }
 
     private static ReadResult<byte[]> unreadable(String found) {
-        return ReadResult.refused(List.of(new Problem(
+        return ReadResult.refused(List.of(Problem.ofDocument(
                 ErrorCodes.MISSING,
-                "",
-                0,
-                0,
                 found,
                 "it must be a YAML file that lists sources",
                 "Check the path and its permissions")));

@@ -415,7 +415,7 @@ public final class AssessCore {
             String problem = fact.problem();
             if (problem != null && !problem.equals(problemOf(before, metric))) {
                 String result = fact.course() == null ? " is not counted on: " : " keeps its last value: ";
-                effects.add(new StreamEffect.EmitEvent(
+                effects.add(StreamEffect.EmitEvent.of(
                         Severity.Warning,
                         fact.isReading() ? EventReasons.SOURCE_SILENT : EventReasons.VALUE_UNKNOWN,
                         null,

@@ -18,8 +18,8 @@ public record AssessSettings(
     private static final double BAND = 0.02;
 
     /** Creates settings with the options turned off. */
-    public AssessSettings(Duration silentAfter, Duration staleAfter, double band) {
-        this(silentAfter, staleAfter, band, false, false);
+    public static AssessSettings of(Duration silentAfter, Duration staleAfter, double band) {
+        return new AssessSettings(silentAfter, staleAfter, band, false, false);
     }
 
     public AssessSettings withCloudEstimates(boolean wanted) {
@@ -35,7 +35,7 @@ public record AssessSettings(
      * network.
      */
     public static AssessSettings defaults() {
-        return new AssessSettings(Duration.ofSeconds(30), Duration.ofMinutes(5), BAND);
+        return of(Duration.ofSeconds(30), Duration.ofMinutes(5), BAND);
     }
 
     /**
@@ -43,6 +43,6 @@ public record AssessSettings(
      * benchmarks.
      */
     public static AssessSettings fast() {
-        return new AssessSettings(Duration.ofSeconds(5), Duration.ofMinutes(5), BAND);
+        return of(Duration.ofSeconds(5), Duration.ofMinutes(5), BAND);
     }
 }

@@ -108,13 +108,12 @@ final class ClusterMetricAggregator {
     private @Nullable Fact mean(Metric metric, long sum) {
         return capacity.nodes() == 0
                 ? null
-                : new Fact(
-                        mean(BigDecimal.valueOf(sum), capacity.nodes()),
-                        metric.unit(),
-                        FactState.Fresh,
-                        MEASURED,
-                        null,
-                        null);
+                : Fact.builder(
+                                mean(BigDecimal.valueOf(sum), capacity.nodes()),
+                                metric.unit(),
+                                FactState.Fresh,
+                                MEASURED)
+                        .build();
     }
 
     /**
@@ -160,7 +159,10 @@ final class ClusterMetricAggregator {
         }
         FactState state = measured && stale ? FactState.Stale : FactState.Fresh;
         String problem = state == FactState.Stale ? "no new reading for too long" : null;
-        return new Fact(mean(sum, reportingNodes), metric.unit(), state, source, oldest, problem);
+        return Fact.builder(mean(sum, reportingNodes), metric.unit(), state, source)
+                .observedAt(oldest)
+                .problem(problem)
+                .build();
     }
 
     /** Returns why the value that a node reports for a metric is invalid, or an empty string if it is valid. */

@@ -62,21 +62,21 @@ final class ClusterProfileAssembler {
             labels.putAll(registration.labels());
             region = registration.region() == null ? region : registration.region();
         }
-        ClusterProfile profile = new ClusterProfile(
-                        state.name(),
-                        registration != null && !registration.isRemoved(),
-                        registration == null ? Tier.UNKNOWN : registration.tier(),
-                        region,
-                        registration == null ? null : registration.gatewayAddress(),
-                        labels,
-                        registration != null && registration.closed(),
-                        notReady == null,
-                        notReady,
-                        state.lastFacts().fill(facts, lastFacts(sent, fold.unreportedMetrics()), now),
-                        capacity,
-                        state.incarnation(),
-                        state.sequence())
-                .withOnlyNamedSecrets(registration != null && registration.hasOnlyNamedSecrets());
+        ClusterProfile profile = ClusterProfile.builder(state.name())
+                .registered(registration != null && !registration.isRemoved())
+                .tier(registration == null ? Tier.UNKNOWN : registration.tier())
+                .region(region)
+                .gatewayAddress(registration == null ? null : registration.gatewayAddress())
+                .labels(labels)
+                .cordoned(registration != null && registration.closed())
+                .ready(notReady == null)
+                .notReadyReason(notReady)
+                .facts(state.lastFacts().fill(facts, lastFacts(sent, fold.unreportedMetrics()), now))
+                .capacity(capacity)
+                .incarnation(state.incarnation())
+                .sequence(state.sequence())
+                .onlyNamedSecrets(registration != null && registration.hasOnlyNamedSecrets())
+                .build();
         // the label is set before readings are merged, so that their selectors can match it
         return settings.cloudEstimates()
                 ? CloudEstimator.markRented(

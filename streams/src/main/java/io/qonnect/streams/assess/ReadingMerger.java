@@ -58,13 +58,11 @@ final class ReadingMerger {
         if (!own.source().equals(FactConverter.DECLARED) && given) {
             return reading;
         }
-        return own.withOverriddenReading(new Fact(
-                reading.value(),
-                reading.unit(),
-                reading.state(),
-                reading.source(),
-                reading.observedAt(),
-                reading.problem()));
+        return own.withOverriddenReading(
+                Fact.builder(reading.value(), reading.unit(), reading.state(), reading.source())
+                        .observedAt(reading.observedAt())
+                        .problem(reading.problem())
+                        .build());
     }
 
     /** Returns the id under which values compete. Exchange rates compete only with those of the same two currencies. */

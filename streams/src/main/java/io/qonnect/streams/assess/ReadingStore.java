@@ -132,7 +132,7 @@ final class ReadingStore {
         }
         existing.add(reading, record.arrival());
         if (cluster != null && !reading.intervals().isEmpty()) {
-            clearProblem(new ReadingSubject(null, Map.of(), null), reading);
+            clearProblem(new ReadingSubject(null, Map.of(), null, null), reading);
         }
         if (reading.subject().nodes() != null && !reading.intervals().isEmpty()) {
             clearProblem(reading.subject().withAllNodes(), reading);
@@ -210,7 +210,7 @@ final class ReadingStore {
             return List.of();
         }
         String sourceSuffix = record.source().isEmpty() ? "" : " of source " + record.source();
-        return List.of(new StreamEffect.EmitEvent(
+        return List.of(StreamEffect.EmitEvent.of(
                 Severity.Warning,
                 EventReasons.READING_REFUSED,
                 null,

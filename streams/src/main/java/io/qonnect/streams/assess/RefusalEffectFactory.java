@@ -25,7 +25,7 @@ final class RefusalEffectFactory {
                         record.value(),
                         code,
                         sentences)),
-                new StreamEffect.EmitEvent(
+                StreamEffect.EmitEvent.of(
                         Severity.Warning,
                         reason,
                         null,

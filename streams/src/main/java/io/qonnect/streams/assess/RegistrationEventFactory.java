@@ -39,7 +39,7 @@ final class RegistrationEventFactory {
         }
         String message = cluster + " is " + describeChange(before, after, AuthorNameSanitizer.by(author)) + ".";
         return List.of(new StreamEffect.EmitEvent(
-                Severity.Normal, EventReasons.REGISTRATION_CHANGED, null, cluster, message, author));
+                Severity.Normal, EventReasons.REGISTRATION_CHANGED, null, cluster, message, author, null));
     }
 
     private static String describeChange(

@@ -19,22 +19,12 @@ public final class IncomingRecord {
     private final boolean ofEarlierRelease;
 
     /** Creates a record without headers and time. */
-    public IncomingRecord(String topic, int partition, long offset, byte @Nullable [] key, byte @Nullable [] value) {
-        this(topic, partition, offset, key, value, ChangeHeaders.NONE, null);
+    public static IncomingRecord withoutHeaders(
+            String topic, int partition, long offset, byte @Nullable [] key, byte @Nullable [] value) {
+        return new IncomingRecord(topic, partition, offset, key, value, ChangeHeaders.NONE, null, false);
     }
 
     public IncomingRecord(
-            String topic,
-            int partition,
-            long offset,
-            byte @Nullable [] key,
-            byte @Nullable [] value,
-            ChangeHeaders change,
-            @Nullable Instant at) {
-        this(topic, partition, offset, key, value, change, at, false);
-    }
-
-    private IncomingRecord(
             String topic,
             int partition,
             long offset,

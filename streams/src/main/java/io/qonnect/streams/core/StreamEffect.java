@@ -79,23 +79,14 @@ public sealed interface StreamEffect {
             @Nullable String author,
             Event.@Nullable Unchanged unchanged)
             implements StreamEffect {
-        public EmitEvent(
-                Severity severity,
-                String reason,
-                @Nullable String application,
-                @Nullable String cluster,
-                String message,
-                @Nullable String author) {
-            this(severity, reason, application, cluster, message, author, null);
-        }
 
-        public EmitEvent(
+        public static EmitEvent of(
                 Severity severity,
                 String reason,
                 @Nullable String application,
                 @Nullable String cluster,
                 String message) {
-            this(severity, reason, application, cluster, message, null);
+            return new EmitEvent(severity, reason, application, cluster, message, null, null);
         }
     }
 }

@@ -39,7 +39,8 @@ final class ChargeTable {
                     demand,
                     component.tiers(),
                     component.affinity(),
-                    new QosSpec(Map.of(), RankingAlgorithm.Proportional, required, UnknownValuePolicy.Penalize));
+                    new QosSpec(
+                            Map.of(), RankingAlgorithm.Proportional, required, UnknownValuePolicy.Penalize, List.of()));
         }
     }
 

@@ -77,11 +77,8 @@ final class EarlierExportCheck {
                 .toList();
         return dropped.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Problem(
+                : Optional.of(Problem.ofDocument(
                         ErrorCodes.EARLIER_EXPORT,
-                        "",
-                        0,
-                        0,
                         "was exported by an earlier release of QONNECT, and lacks what generation "
                                 + current.generation() + " has: " + String.join(", ", dropped),
                         "an earlier release drops the fields that it does not know",

@@ -58,16 +58,6 @@ public final class IntakeCore {
     private final WishWriter writer;
     private final List<String> superseded = new ArrayList<>();
 
-    /** Creates an Intake that knows only the kept versions that it has replaced itself. */
-    public IntakeCore() {
-        this(KeptVersions.NONE);
-    }
-
-    /** Creates an Intake that reads the topic {@code versions} from {@code archived}. */
-    public IntakeCore(KeptVersions archived) {
-        this(archived, SealingSetup.OFF);
-    }
-
     /** Creates an Intake that has no keys until {@link #updateKeys} gives it some. */
     public IntakeCore(KeptVersions archived, SealingSetup setup) {
         this.versions = new VersionArchive(archived);
@@ -321,7 +311,7 @@ public final class IntakeCore {
     public List<StreamEffect> checkInboxEnd(long offset, long generation) {
         return offset > generation
                 ? List.of()
-                : List.of(new StreamEffect.EmitEvent(
+                : List.of(StreamEffect.EmitEvent.of(
                         Severity.Warning,
                         EventReasons.INBOX_BEHIND,
                         null,

@@ -110,7 +110,8 @@ final class PublishedSecrets {
                 null,
                 "The record in " + record.place() + " has clear values in " + exposedSecrets()
                         + ". They can be read there until the record expires. Change them, and publish with the current command line or seal them with `qonnect seal`.",
-                record.change().author()));
+                record.change().author(),
+                null));
     }
 
     private boolean exposesValues() {
@@ -129,6 +130,6 @@ final class PublishedSecrets {
     }
 
     private static ReadResult<Application> refused(String code, String found, String allowed, String fix) {
-        return ReadResult.refused(List.of(new Problem(code, "", 0, 0, found, allowed, fix)));
+        return ReadResult.refused(List.of(Problem.ofDocument(code, found, allowed, fix)));
     }
 }

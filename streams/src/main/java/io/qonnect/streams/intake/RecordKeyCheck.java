@@ -37,11 +37,9 @@ final class RecordKeyCheck {
     private static Problem keyMismatch(IncomingRecord record, AppKey application) {
         String text = record.keyText();
         boolean bare = isNamedAsItsNamespace(application);
-        return new Problem(
+        return Problem.atPath(
                 ErrorCodes.KEY_MISMATCH,
                 "metadata.name",
-                0,
-                0,
                 "is that of " + application + ", but the record's key is "
                         + (text == null ? "no name at all" : SafeText.quoted(text)),
                 "the key, when there is one, must be "
@@ -56,11 +54,8 @@ final class RecordKeyCheck {
         String text = record.keyText();
         boolean tombstone = kind == ChangeRequest.Kind.Delete;
         boolean release = kind == ChangeRequest.Kind.Release;
-        return new Problem(
+        return Problem.ofDocument(
                 ErrorCodes.KEY_MISSING,
-                "",
-                0,
-                0,
                 (tombstone ? "is null under " : "asks for a " + (release ? "release" : "deletion") + " under ")
                         + (text == null ? "no key" : "the key " + SafeText.quoted(text)),
                 (tombstone ? "a null value" : "it") + (release ? " releases" : " deletes")

@@ -37,7 +37,8 @@ final class RejectedRecordReporter {
                         name,
                         null,
                         what + " in " + record.place() + " is refused with " + count + ": " + sentences(problems),
-                        record.change().author()));
+                        record.change().author(),
+                        null));
     }
 
     /**

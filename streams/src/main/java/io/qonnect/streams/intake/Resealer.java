@@ -103,7 +103,7 @@ public final class Resealer {
             String exposed = converted
                     ? " Values that were stored in clear remain in " + Topics.SPECS + " and in backups, so change them."
                     : "";
-            effects.add(new StreamEffect.EmitEvent(
+            effects.add(StreamEffect.EmitEvent.of(
                     Severity.Normal,
                     EventReasons.RESEALING_COMPLETED,
                     null,

@@ -118,7 +118,7 @@ final class ResealingPass {
                         .map(failure -> failure.getKey() + ": " + failure.getValue())
                         .collect(Collectors.joining(" "));
         return Optional.of(
-                new StreamEffect.EmitEvent(Severity.Warning, EventReasons.RESEALING_INCOMPLETE, null, null, message));
+                StreamEffect.EmitEvent.of(Severity.Warning, EventReasons.RESEALING_INCOMPLETE, null, null, message));
     }
 
     List<StreamEffect> step(Instant now) {

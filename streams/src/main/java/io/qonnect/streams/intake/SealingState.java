@@ -171,6 +171,6 @@ final class SealingState {
     }
 
     private static StreamEffect event(Severity severity, String reason, String message) {
-        return new StreamEffect.EmitEvent(severity, reason, null, null, message);
+        return StreamEffect.EmitEvent.of(severity, reason, null, null, message);
     }
 }

@@ -83,8 +83,8 @@ final class TenantDirectory {
                         ? "the default tenant"
                         : "the namespace " + tenant.namespace())
                 + " are " + (tenant.deleted() ? "removed" : "set") + AuthorNameSanitizer.by(author) + ".";
-        effects.add(
-                new StreamEffect.EmitEvent(Severity.Normal, EventReasons.TENANT_CHANGED, null, null, message, author));
+        effects.add(new StreamEffect.EmitEvent(
+                Severity.Normal, EventReasons.TENANT_CHANGED, null, null, message, author, null));
         return effects;
     }
 

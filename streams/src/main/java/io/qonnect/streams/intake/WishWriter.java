@@ -61,7 +61,7 @@ final class WishWriter {
         String message =
                 describe(wish) + (key.equals(changed) ? "" : " It has handed objects over to " + changed + ".");
         effects.add(new StreamEffect.EmitEvent(
-                Severity.Normal, EventReasons.SPEC_ACCEPTED, key.toString(), null, message, wish.author()));
+                Severity.Normal, EventReasons.SPEC_ACCEPTED, key.toString(), null, message, wish.author(), null));
         return effects;
     }
 

@@ -99,14 +99,14 @@ public final class StreamEffectExecutor {
     public IncomingRecord incoming(Record<byte[], byte[]> record) {
         Optional<RecordMetadata> metadata = context.recordMetadata();
         return new IncomingRecord(
-                        metadata.map(RecordMetadata::topic).orElse(""),
-                        metadata.map(RecordMetadata::partition).orElse(-1),
-                        metadata.map(RecordMetadata::offset).orElse(-1L),
-                        record.key(),
-                        record.value(),
-                        RecordHeaders.change(record.headers()),
-                        Instant.ofEpochMilli(record.timestamp()))
-                .writtenByEarlierRelease(RecordHeaders.isOfEarlierRelease(record.headers()));
+                metadata.map(RecordMetadata::topic).orElse(""),
+                metadata.map(RecordMetadata::partition).orElse(-1),
+                metadata.map(RecordMetadata::offset).orElse(-1L),
+                record.key(),
+                record.value(),
+                RecordHeaders.change(record.headers()),
+                Instant.ofEpochMilli(record.timestamp()),
+                RecordHeaders.isOfEarlierRelease(record.headers()));
     }
 
     /**
@@ -144,7 +144,7 @@ public final class StreamEffectExecutor {
         } catch (RuntimeException e) {
             LOG.error("An input cannot be processed what={}", what, e);
             String message = what + " cannot be processed, which is a bug: " + e + ".";
-            return List.of(new StreamEffect.EmitEvent(
+            return List.of(StreamEffect.EmitEvent.of(
                     Severity.Warning, EventReasons.RECORD_NOT_PROCESSED, null, null, message));
         }
     }

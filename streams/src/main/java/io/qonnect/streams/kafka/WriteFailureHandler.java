@@ -55,7 +55,7 @@ public final class WriteFailureHandler implements ProductionExceptionHandler {
         byte[] value = record.value();
         String message = "A record of " + (value == null ? 0 : value.length) + " bytes for " + record.topic()
                 + " was not written: " + why.getMessage() + ".";
-        Event event = new Event(
+        Event event = Event.of(
                 Instant.now(), Severity.Warning, EventReasons.RECORD_NOT_WRITTEN, source, null, null, null, message);
         return new ProducerRecord<>(Topics.EVENTS, null, Json.bytes(event));
     }

@@ -36,7 +36,7 @@ class AssessCoreTest {
     private static final Resources USED = new Resources(1000, 1L << 30, 0, 10);
 
     private final AssessCore core =
-            new AssessCore(new AssessSettings(Duration.ofSeconds(10), Duration.ofSeconds(60), 0.02));
+            new AssessCore(AssessSettings.of(Duration.ofSeconds(10), Duration.ofSeconds(60), 0.02));
     private long now = 100 * SECOND;
     private long sequence;
 
@@ -126,7 +126,10 @@ class AssessCoreTest {
 
         List<StreamEffect> later = new ArrayList<>();
         for (long second = 0; second <= RetainedNodeValues.RETENTION.toSeconds(); second++) {
-            later.addAll(report("fog-1", "heartbeat", Report.of("next", 2 + second, new Heartbeat(1000, true, false))));
+            later.addAll(report(
+                    "fog-1",
+                    "heartbeat",
+                    Report.of("next", 2 + second, Heartbeat.builder(1000).build())));
             later.addAll(pass(SECOND));
         }
         assertThat(profile(later).facts()).doesNotContainKey("network.latency");
@@ -234,8 +237,13 @@ class AssessCoreTest {
         ready("fog-1");
         ClusterProfile before =
                 profile(node("fog-1", "n1", USED, Map.of("power.node", label("3", "W")), Map.of("zone", "b")));
-        NodeReport cordoned = new NodeReport(
-                "n1", true, true, false, NODE, USED, Map.of("zone", "b"), Map.of("power.node", label("3", "W")));
+        NodeReport cordoned = NodeReport.builder("n1")
+                .schedulable(false)
+                .allocatable(NODE)
+                .requested(USED)
+                .labels(Map.of("zone", "b"))
+                .readings(Map.of("power.node", label("3", "W")))
+                .build();
 
         ClusterProfile after = profile(report("fog-1", "node/n1", Report.of("i", ++sequence, cordoned)));
         assertThat(after.ready()).isFalse();
@@ -387,12 +395,25 @@ class AssessCoreTest {
     void isNotReadyWithoutReadyNodesOrApiServer() {
         register("fog-1", "{\"name\":\"fog-1\",\"tier\":\"fog\"}");
         assertThat(profile(beat("fog-1")).notReadyReason()).startsWith("it has no node.");
-        NodeReport joining = new NodeReport("n1", true, false, false, NODE, Resources.ZERO, Map.of(), Map.of());
+        NodeReport joining = NodeReport.builder("n1")
+                .ready(false)
+                .schedulable(false)
+                .allocatable(NODE)
+                .requested(Resources.ZERO)
+                .build();
         assertThat(profile(report("fog-1", "node/n1", Report.of("i", ++sequence, joining)))
                         .notReadyReason())
                 .isEqualTo("no node is ready and schedulable.");
         assertThat(profile(node("fog-1", "n1", USED, Map.of())).ready()).isTrue();
-        assertThat(profile(report("fog-1", "heartbeat", Report.of("i", ++sequence, new Heartbeat(1000, false, false))))
+        assertThat(profile(report(
+                                "fog-1",
+                                "heartbeat",
+                                Report.of(
+                                        "i",
+                                        ++sequence,
+                                        Heartbeat.builder(1000)
+                                                .apiServerReachable(false)
+                                                .build())))
                         .notReadyReason())
                 .isEqualTo("its API server does not answer its agent.");
     }
@@ -503,8 +524,10 @@ class AssessCoreTest {
         ready("fog-1");
         node("fog-1", "n2", USED, power("2"));
         report("fog-1", "node/n3", Report.of("next", 1, nodeReport("n3", USED, power("2"))));
-        List<StreamEffect> effects =
-                report("fog-1", "heartbeat", Report.of("next", 2, new Heartbeat(1000, true, false)));
+        List<StreamEffect> effects = report(
+                "fog-1",
+                "heartbeat",
+                Report.of("next", 2, Heartbeat.builder(1000).build()));
         assertThat(profile(effects).capacity().nodes()).isEqualTo(1);
         assertThat(effects)
                 .contains(
@@ -633,12 +656,15 @@ class AssessCoreTest {
     }
 
     private static IncomingRecord registration(String cluster, @Nullable String json) {
-        return new IncomingRecord(
+        return IncomingRecord.withoutHeaders(
                 Topics.CLUSTERS, 0, 1, cluster.getBytes(UTF_8), json == null ? null : json.getBytes(UTF_8));
     }
 
     private List<StreamEffect> beat(String cluster) {
-        return report(cluster, "heartbeat", Report.of("i", ++sequence, new Heartbeat(1000, true, false)));
+        return report(
+                cluster,
+                "heartbeat",
+                Report.of("i", ++sequence, Heartbeat.builder(1000).build()));
     }
 
     private List<StreamEffect> node(
@@ -652,20 +678,22 @@ class AssessCoreTest {
             Resources requested,
             Map<String, NodeReading> readings,
             Map<String, String> labels) {
-        NodeReport node = new NodeReport(name, true, true, true, NODE, requested, labels, readings);
+        NodeReport node = NodeReport.builder(name)
+                .allocatable(NODE)
+                .requested(requested)
+                .labels(labels)
+                .readings(readings)
+                .build();
         return report(cluster, "node/" + name, Report.of("i", ++sequence, node));
     }
 
     private static NodeReport nodeReport(String name, Resources requested, Map<String, NodeReading> readings) {
-        return new NodeReport(
-                name,
-                true,
-                true,
-                true,
-                NODE,
-                requested,
-                Map.of("swarmchestrate.tu-berlin.de/location", "Europe_Berlin"),
-                readings);
+        return NodeReport.builder(name)
+                .allocatable(NODE)
+                .requested(requested)
+                .labels(Map.of("swarmchestrate.tu-berlin.de/location", "Europe_Berlin"))
+                .readings(readings)
+                .build();
     }
 
     private List<StreamEffect> report(String cluster, String key, Report report) {
@@ -673,7 +701,7 @@ class AssessCoreTest {
     }
 
     private static IncomingRecord record(String cluster, String key, byte @Nullable [] value) {
-        return new IncomingRecord(Topics.reports(cluster), 0, 5, key.getBytes(UTF_8), value);
+        return IncomingRecord.withoutHeaders(Topics.reports(cluster), 0, 5, key.getBytes(UTF_8), value);
     }
 
     private static Map<String, NodeReading> power(String watts) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.qonnect.kb.application.ApplicationSpec;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.RankingAlgorithm;
@@ -27,7 +26,9 @@ import io.qonnect.qos.cloud.CloudEstimator;
 import io.qonnect.qos.explain.PlacementExplainer;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,7 +101,7 @@ class CloudEstimatesTest {
                         node("a", type, region, millicores, gibibytes).withGpus(gpus))
                 .profile();
         Demand all = gpus == 0
-                ? new Demand(new Resources(millicores, bytes(gibibytes), 0, 1))
+                ? Demand.of(new Resources(millicores, bytes(gibibytes), 0, 1))
                 : gpuPod(new Resources(millicores, bytes(gibibytes), 0, 1));
         ChargeCalculator charges = new ChargeCalculator(List.of(cluster));
         assertThat(charges.watts(all, cluster).total().now()).isCloseTo(watts, withinPercentage(10));
@@ -245,18 +246,22 @@ class CloudEstimatesTest {
     private static ComponentScores score(
             Objective objective, RankingAlgorithm algorithm, List<ClusterProfile> clusters) {
         ApplicationSpec spec = new SpecBuilder()
-                .component(new ComponentSpec(
-                        "web",
-                        List.of(),
-                        1,
-                        new Resources(1000, 1L << 30, 0, 1),
-                        ClusterAffinity.ANY,
-                        List.of(),
-                        List.of()))
+                .component(ComponentSpec.builder("web", 1, new Resources(1000, 1L << 30, 0, 1))
+                        .build())
                 .only(objective)
                 .algorithm(algorithm)
                 .build();
-        return Scorer.score(new ScoreRequest(AppKey.parse("shop"), 1, spec, clusters, 0, Map.of(), Map.of()))
+        return Scorer.score(new ScoreRequest(
+                        AppKey.parse("shop"),
+                        1,
+                        spec,
+                        clusters,
+                        0,
+                        Map.of(),
+                        Map.of(),
+                        ScoringTimeContext.at(Instant.EPOCH),
+                        Map.of(),
+                        Map.of()))
                 .component("web")
                 .orElseThrow();
     }
@@ -278,15 +283,11 @@ class CloudEstimatesTest {
     }
 
     private static NodeReport node(String name, String type, String region, long millicores, double gibibytes) {
-        return new NodeReport(
-                name,
-                true,
-                true,
-                true,
-                new Resources(millicores, bytes(gibibytes), 0, 110),
-                Resources.ZERO,
-                Map.of(NodeLabels.INSTANCE_TYPE, type, NodeLabels.REGION, region),
-                Map.of());
+        return NodeReport.builder(name)
+                .allocatable(new Resources(millicores, bytes(gibibytes), 0, 110))
+                .requested(Resources.ZERO)
+                .labels(Map.of(NodeLabels.INSTANCE_TYPE, type, NodeLabels.REGION, region))
+                .build();
     }
 
     private static Demand gpuPod(Resources request) {

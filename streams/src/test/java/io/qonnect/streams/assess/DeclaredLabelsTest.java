@@ -14,6 +14,8 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,14 +33,9 @@ class DeclaredLabelsTest {
                     Map.of("name", "db"),
                     "stringData",
                     Map.of("password", "x")));
-    private static final ComponentSpec PLAIN = new ComponentSpec(
-            "db",
-            List.of(),
-            1,
-            Resources.ZERO,
-            new ClusterAffinity(List.of(), Map.of("jurisdiction", "eu"), List.of()),
-            List.of(),
-            List.of());
+    private static final ComponentSpec PLAIN = ComponentSpec.builder("db", 1, Resources.ZERO)
+            .affinity(ClusterAffinity.of(List.of(), Map.of("jurisdiction", "eu"), List.of()))
+            .build();
     private static final ComponentSpec WITH_SECRET = PLAIN.withManifests(List.of(SECRET));
 
     private static ClusterProfile profile(boolean required, String registration) {
@@ -62,6 +59,9 @@ class DeclaredLabelsTest {
                                 List.of(profile),
                                 0,
                                 Map.of("db", Set.of(present)),
+                                Map.of(),
+                                ScoringTimeContext.at(Instant.EPOCH),
+                                Map.of(),
                                 Map.of()),
                         component)
                 .rejections();

@@ -50,24 +50,36 @@ class ElasticClusterTest {
 
     private void register(String json) {
         take(core.registration(
-                new IncomingRecord(Topics.CLUSTERS, 0, 1, "gke".getBytes(UTF_8), json.getBytes(UTF_8)), now));
+                IncomingRecord.withoutHeaders(Topics.CLUSTERS, 0, 1, "gke".getBytes(UTF_8), json.getBytes(UTF_8)),
+                now));
     }
 
     private void report(String key, Report report) {
         byte[] value = Json.bytes(report);
-        take(core.report("gke", new IncomingRecord(Topics.reports("gke"), 0, 5, key.getBytes(UTF_8), value), now));
+        take(core.report(
+                "gke", IncomingRecord.withoutHeaders(Topics.reports("gke"), 0, 5, key.getBytes(UTF_8), value), now));
     }
 
     private void node(boolean present, boolean ready) {
         Map<String, NodeReading> power = Map.of("power.node", new NodeReading("90", "W", Instant.EPOCH, "measured"));
-        NodeReport node = new NodeReport("n1", present, ready, ready, NODE, Resources.ZERO, Map.of("zone", "b"), power);
+        NodeReport node = NodeReport.builder("n1")
+                .present(present)
+                .ready(ready)
+                .schedulable(ready)
+                .allocatable(NODE)
+                .requested(Resources.ZERO)
+                .labels(Map.of("zone", "b"))
+                .readings(power)
+                .build();
         report("node/n1", Report.of("i", ++sequence, node));
     }
 
     private void live(Duration time) {
         for (long end = now + time.toNanos(); now < end; ) {
             now += Duration.ofSeconds(1).toNanos();
-            report("heartbeat", Report.of("i", ++sequence, new Heartbeat(1000, true, false)));
+            report(
+                    "heartbeat",
+                    Report.of("i", ++sequence, Heartbeat.builder(1000).build()));
             take(core.tick(now));
         }
     }
@@ -140,7 +152,10 @@ class ElasticClusterTest {
         int nodes = 3 * AssessCore.MANY_NODES;
         int before = profiles;
         for (int i = 0; i < nodes; i++) {
-            NodeReport node = new NodeReport("n" + i, true, true, true, NODE, Resources.ZERO, Map.of(), Map.of());
+            NodeReport node = NodeReport.builder("n" + i)
+                    .allocatable(NODE)
+                    .requested(Resources.ZERO)
+                    .build();
             report("node/n" + i, Report.of("i", ++sequence, node));
         }
         assertThat(profiles - before).isLessThanOrEqualTo(AssessCore.MANY_NODES);

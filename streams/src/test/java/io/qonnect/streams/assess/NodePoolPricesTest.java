@@ -356,7 +356,7 @@ class NodePoolPricesTest {
     }
 
     private static Fact estimate(double value, String unit) {
-        return new Fact(value, unit, FactState.Fresh, Fact.ESTIMATE, null, null);
+        return Fact.builder(value, unit, FactState.Fresh, Fact.ESTIMATE).build();
     }
 
     @Test

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.NodeLabels;
@@ -59,15 +58,12 @@ final class PooledCluster {
         Map<String, NodeReading> readings = all.containsKey(PRICE)
                 ? Map.of("cost.node", new NodeReading(all.get(PRICE), "EUR/h", Instant.EPOCH, "label"))
                 : Map.of();
-        return new NodeReport(
-                name,
-                true,
-                true,
-                true,
-                new Resources(4_000, 16L << 30, 0, 110),
-                Resources.ZERO,
-                NodeLabels.normalise(all, ""),
-                readings);
+        return NodeReport.builder(name)
+                .allocatable(new Resources(4_000, 16L << 30, 0, 110))
+                .requested(Resources.ZERO)
+                .labels(NodeLabels.normalise(all, ""))
+                .readings(readings)
+                .build();
     }
 
     /** Returns a node of EKS with this instance type and capacity type. */
@@ -85,19 +81,14 @@ final class PooledCluster {
                 "{'apiVersion': 'apps/v1', 'kind': 'Deployment', 'spec': {'template': {'spec': {" + fields + "}}}}";
         JsonNode manifest = Json.tryRead(json.replace('\'', '"').getBytes(UTF_8), JsonNode.class)
                 .orElseThrow();
-        return Demand.of(new ComponentSpec(
-                "web",
-                List.of(),
-                1,
-                new Resources(1_000, 1L << 30, 0, 1),
-                ClusterAffinity.ANY,
-                List.of(),
-                List.of(manifest)));
+        return Demand.of(ComponentSpec.builder("web", 1, new Resources(1_000, 1L << 30, 0, 1))
+                .manifests(List.of(manifest))
+                .build());
     }
 
     void register(String fields) {
         take(core.registration(
-                new IncomingRecord(
+                IncomingRecord.withoutHeaders(
                         Topics.CLUSTERS,
                         0,
                         ++sequence,
@@ -111,7 +102,7 @@ final class PooledCluster {
             byte[] report = Json.bytes(Report.of("i", ++sequence, node));
             take(core.report(
                     "c",
-                    new IncomingRecord(
+                    IncomingRecord.withoutHeaders(
                             Topics.reports("c"), 0, sequence, ("node/" + node.name()).getBytes(UTF_8), report),
                     0));
         }

@@ -58,7 +58,7 @@ class RegistrationEventFactoryTest {
     private List<String> send(@Nullable ClusterRegistration registration, @Nullable String author) {
         byte[] value = registration == null ? null : Json.bytes(registration);
         IncomingRecord record = new IncomingRecord(
-                Topics.CLUSTERS, 0, offset++, "fog-1".getBytes(UTF_8), value, ChangeHeaders.by(author), null);
+                Topics.CLUSTERS, 0, offset++, "fog-1".getBytes(UTF_8), value, ChangeHeaders.by(author), null, false);
         return core.registration(record, 0).stream()
                 .filter(StreamEffect.EmitEvent.class::isInstance)
                 .map(StreamEffect.EmitEvent.class::cast)

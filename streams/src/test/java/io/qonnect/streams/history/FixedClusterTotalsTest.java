@@ -62,13 +62,21 @@ class FixedClusterTotalsTest extends UsageEstimatorFixture {
 
     @Test
     void staleValueCountsOnlyWhileTheValueAtHomeIsStaleToo() {
-        set("sun", Metric.CARBON, new Fact(60.0, Metric.CARBON.unit(), FactState.Stale, "grid", null, null));
+        set(
+                "sun",
+                Metric.CARBON,
+                Fact.builder(60.0, Metric.CARBON.unit(), FactState.Stale, "grid")
+                        .build());
         place("coal");
         pass(5);
         assertThat(extraIn("sun", "g")).isNaN();
 
         records.clear();
-        set("coal", Metric.CARBON, new Fact(600.0, Metric.CARBON.unit(), FactState.Stale, "grid", null, null));
+        set(
+                "coal",
+                Metric.CARBON,
+                Fact.builder(600.0, Metric.CARBON.unit(), FactState.Stale, "grid")
+                        .build());
         pass(60);
         assertThat(extraIn("sun", "g")).isCloseTo(-540, ROUNDING);
     }
@@ -81,7 +89,7 @@ class FixedClusterTotalsTest extends UsageEstimatorFixture {
                 APP,
                 new SpecBuilder()
                         .component(component("web")
-                                .withAffinity(new ClusterAffinity(List.of(), Map.of(), List.of("excluded"))))
+                                .withAffinity(ClusterAffinity.of(List.of(), Map.of(), List.of("excluded"))))
                         .constraint(Metric.CARBON.id(), Constraint.Op.lt, 700, "700"));
         place("coal");
         change("coal", profile -> profile.withCordoned(true));
@@ -101,7 +109,7 @@ class FixedClusterTotalsTest extends UsageEstimatorFixture {
                         .component(component("web"))
                         .component(component("cache"))
                         .component(component("db")
-                                .withAffinity(new ClusterAffinity(List.of("coal"), Map.of(), List.of()))));
+                                .withAffinity(ClusterAffinity.of(List.of("coal"), Map.of(), List.of()))));
         Stream.of("web", "cache", "db").forEach(name -> place(APP.component(name), null, List.of(), null, "coal"));
         pass(5);
         records.clear();

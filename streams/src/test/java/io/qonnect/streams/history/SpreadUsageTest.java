@@ -3,13 +3,13 @@ package io.qonnect.streams.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.StatedTraffic;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.history.SavingPart;
@@ -50,7 +50,7 @@ class SpreadUsageTest extends UsageEstimatorFixture {
     }
 
     private static Placement.PlacedCopy copy(String cluster, @Nullable String slot, CopyState state, int replicas) {
-        return new Placement.PlacedCopy(cluster, state, new Stamp(1, 1), 1, replicas, "test", slot);
+        return new Placement.PlacedCopy(cluster, state, new Stamp(1, 1), 1, replicas, "test", slot, null);
     }
 
     private void put(String component, @Nullable MoveCause cause, List<Placement.PlacedCopy> copies) {
@@ -166,7 +166,7 @@ class SpreadUsageTest extends UsageEstimatorFixture {
         set("coal", Metric.EGRESS, 0.02);
         ComponentSpec till = component("till")
                 .withSpread(Spread.all(List.of()))
-                .withConnectivity(List.of(new Dependency("web", "web", 80)
+                .withConnectivity(List.of(TestRecords.dependency("web", "web", 80)
                         .withTraffic(new StatedTraffic(null, new StatedTraffic.Rate(10e9 / 3600, "10 GB/h"), null))));
         wish(APP, new SpecBuilder().component(till).component(component("web").withSpread(Spread.over(2, null))));
         slots(null, "gas", "sun#2");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.StatedTraffic;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
@@ -12,6 +11,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.history.TrafficUse;
 import io.qonnect.kb.name.ComponentKey;
@@ -60,7 +60,7 @@ class TrafficUsageTest extends UsageEstimatorFixture {
 
     @Test
     void fixedClusterAwayFromAPinnedComponentPaysForTraffic() {
-        publishWith(component("db").withAffinity(new ClusterAffinity(List.of("coal"), Map.of(), List.of())));
+        publishWith(component("db").withAffinity(ClusterAffinity.of(List.of("coal"), Map.of(), List.of())));
         pass(60);
         assertThat(traffic()).isEqualTo(TrafficUse.NONE);
         assertThat(fixed("EUR").stream()
@@ -106,7 +106,8 @@ class TrafficUsageTest extends UsageEstimatorFixture {
                 APP,
                 new SpecBuilder()
                         .component(component("web")
-                                .withConnectivity(List.of(new Dependency("db", "db", 80).withTraffic(stated))))
+                                .withConnectivity(List.of(
+                                        TestRecords.dependency("db", "db", 80).withTraffic(stated))))
                         .component(db));
     }
 

@@ -2,7 +2,6 @@ package io.qonnect.streams.history;
 
 import static org.assertj.core.api.Assertions.within;
 
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
@@ -17,6 +16,7 @@ import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
 import io.qonnect.kb.history.HistoryRecord;
@@ -98,8 +98,7 @@ abstract class UsageEstimatorFixture {
     }
 
     static ComponentSpec component(String name) {
-        return new ComponentSpec(
-                name, List.of(), 1, new Resources(3000, 1, 0, 1), ClusterAffinity.ANY, List.of(), List.of());
+        return ComponentSpec.builder(name, 1, new Resources(3000, 1, 0, 1)).build();
     }
 
     void place(String... clusters) {
@@ -122,7 +121,7 @@ abstract class UsageEstimatorFixture {
             String... clusters) {
         Stamp stamp = new Stamp(1, 1);
         List<Placement.PlacedCopy> copies = Stream.of(clusters)
-                .map(cluster -> new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, "test"))
+                .map(cluster -> TestRecords.placedCopy(cluster, CopyState.Serving, stamp, 1, 1, "test"))
                 .toList();
         Placement placement =
                 new Placement(component, stamp, 1, false, copies, null, now, null, cause, traffic, scaled, null);
@@ -140,13 +139,22 @@ abstract class UsageEstimatorFixture {
             put(facts, Metric.CARBON, carbon);
         }
         score.onProfile(
-                new ClusterProfile(
-                        name, true, Tier.fog, null, null, Map.of(), false, true, null, facts, model.capacity(), "i", 1),
+                ClusterProfile.builder(name)
+                        .registered(true)
+                        .tier(Tier.fog)
+                        .ready(true)
+                        .facts(facts)
+                        .capacity(model.capacity())
+                        .incarnation("i")
+                        .sequence(1)
+                        .build(),
                 1);
     }
 
     private static void put(Map<String, Fact> facts, Metric metric, double value) {
-        facts.put(metric.id(), new Fact(value, metric.unit(), FactState.Fresh, "declared", null, null));
+        facts.put(
+                metric.id(),
+                Fact.builder(value, metric.unit(), FactState.Fresh, "declared").build());
     }
 
     void run(List<StreamEffect> effects) {
@@ -189,7 +197,10 @@ abstract class UsageEstimatorFixture {
     }
 
     void set(String cluster, Metric metric, double value) {
-        set(cluster, metric, new Fact(value, metric.unit(), FactState.Fresh, "declared", null, null));
+        set(
+                cluster,
+                metric,
+                Fact.builder(value, metric.unit(), FactState.Fresh, "declared").build());
     }
 
     void set(String cluster, Metric metric, Fact fact) {

@@ -45,7 +45,8 @@ class UsageEstimatorTest extends UsageEstimatorFixture {
         assertThat(used().grams()).isCloseTo(60 + 60, ROUNDING);
         assertThat(saved().grams()).isCloseTo(600 - 120, ROUNDING);
         assertThat(saved().wattHours()).isCloseTo(-100, ROUNDING);
-        assertThat(moves()).containsExactly(new HistoryRecord.Move(APP.component("web"), "coal", "sun", 360, "test"));
+        assertThat(moves())
+                .containsExactly(new HistoryRecord.Move(APP.component("web"), "coal", "sun", 360, "test", null, null));
     }
 
     @Test
@@ -170,12 +171,18 @@ class UsageEstimatorTest extends UsageEstimatorFixture {
         set(
                 "unused",
                 Metric.ENERGY_PRICE,
-                new Fact(0.2, Metric.ENERGY_PRICE.unit(), FactState.Stale, "market", null, null));
+                Fact.builder(0.2, Metric.ENERGY_PRICE.unit(), FactState.Stale, "market")
+                        .build());
         set(
                 "coal",
                 Metric.ENERGY_PRICE,
-                new Fact(0.3, Metric.ENERGY_PRICE.unit(), FactState.Stale, "market", null, null));
-        set("sun", Metric.CARBON, new Fact(60.0, Metric.CARBON.unit(), FactState.Fresh, Fact.ESTIMATE, null, null));
+                Fact.builder(0.3, Metric.ENERGY_PRICE.unit(), FactState.Stale, "market")
+                        .build());
+        set(
+                "sun",
+                Metric.CARBON,
+                Fact.builder(60.0, Metric.CARBON.unit(), FactState.Fresh, Fact.ESTIMATE)
+                        .build());
         place("coal");
         place(MoveCause.Gain, "sun");
         pass(5);

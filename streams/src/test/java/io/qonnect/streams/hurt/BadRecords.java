@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.qonnect.admission.fixture.BadInput;
 import io.qonnect.admission.fixture.BadInputs;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.Json;
@@ -18,6 +19,7 @@ import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.IntakeCore;
+import io.qonnect.streams.intake.SealingSetup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -58,14 +60,15 @@ final class BadRecords {
                     input.code(),
                     () -> new AssessCore(AssessSettings.defaults())
                             .registration(
-                                    new IncomingRecord(Topics.CLUSTERS, 0, 1, "fog-1".getBytes(UTF_8), input.bytes()),
+                                    IncomingRecord.withoutHeaders(
+                                            Topics.CLUSTERS, 0, 1, "fog-1".getBytes(UTF_8), input.bytes()),
                                     1));
         }
     }
 
     private void specs() {
         add(15, "an object of another application", Topics.SPECS, ErrorCodes.OBJECT_OWNED, () -> {
-            IntakeCore core = new IntakeCore();
+            IntakeCore core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
             core.spec(incoming(Topics.SPECS, null, SMALL.replace("NAME", "shop")));
             return core.spec(incoming(Topics.SPECS, null, SMALL.replace("NAME", "copy")));
         });
@@ -88,14 +91,14 @@ final class BadRecords {
     }
 
     private void reports() {
-        String beat = Json.text(Report.of("i", 1, new Heartbeat(1000, true, false)));
+        String beat = Json.text(Report.of("i", 1, Heartbeat.builder(1000).build()));
         report(18, "a heartbeat of an unknown cluster: kept, not counted on", "taken", "heartbeat", beat);
         report(
                 18,
                 "a heartbeat that goes back",
                 "taken",
                 "heartbeat",
-                Json.text(Report.of("i", -5, new Heartbeat(1, true, true))));
+                Json.text(Report.of("i", -5, Heartbeat.builder(1).stopping(true).build())));
         report(18, "a reading of the year 9999: only the topic's time counts", "taken", "node/n", node("2.4", "W"));
         for (String value : List.of("abc", "-1", "1e309", "NaN", " ".repeat(100_000) + "x")) {
             String shown = value.length() > 10 ? "100,000 spaces" : value;
@@ -155,7 +158,13 @@ final class BadRecords {
     private static String node(String value, String unit) {
         NodeReading power = new NodeReading(value, unit, Instant.parse("9999-01-01T00:00:00Z"), "measured");
         return Json.text(Report.of(
-                "i", 2, new NodeReport("n", true, true, true, SOME, SOME, Map.of(), Map.of("power.node", power))));
+                "i",
+                2,
+                NodeReport.builder("n")
+                        .allocatable(SOME)
+                        .requested(SOME)
+                        .readings(Map.of("power.node", power))
+                        .build()));
     }
 
     private void report(int number, String what, String code, String key, String value) {
@@ -176,11 +185,13 @@ final class BadRecords {
     }
 
     private static List<StreamEffect> spec(@Nullable String key, byte @Nullable [] value) {
-        return new IntakeCore()
-                .spec(new IncomingRecord(Topics.SPECS, 0, 1, key == null ? null : key.getBytes(UTF_8), value));
+        return new IntakeCore(KeptVersions.NONE, SealingSetup.OFF)
+                .spec(IncomingRecord.withoutHeaders(
+                        Topics.SPECS, 0, 1, key == null ? null : key.getBytes(UTF_8), value));
     }
 
     private static IncomingRecord incoming(String topic, @Nullable String key, String value) {
-        return new IncomingRecord(topic, 0, 1, key == null ? null : key.getBytes(UTF_8), value.getBytes(UTF_8));
+        return IncomingRecord.withoutHeaders(
+                topic, 0, 1, key == null ? null : key.getBytes(UTF_8), value.getBytes(UTF_8));
     }
 }

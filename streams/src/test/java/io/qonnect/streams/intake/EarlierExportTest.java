@@ -2,6 +2,7 @@ package io.qonnect.streams.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
@@ -29,7 +30,7 @@ class EarlierExportTest {
     private static final String EXPORT = DOCUMENT.formatted("", EXPORTED_SETTINGS, "");
     private static final String SPREAD = DOCUMENT.formatted("", "", "spread: {clusters: 2},");
 
-    private final IntakeCore core = new IntakeCore();
+    private final IntakeCore core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
     private final List<IncomingRecord> inbox = new ArrayList<>();
 
     @ParameterizedTest
@@ -83,7 +84,7 @@ class EarlierExportTest {
     }
 
     private String send(@Nullable String value, boolean earlierRelease) {
-        IncomingRecord record = new IncomingRecord(
+        IncomingRecord record = IncomingRecord.withoutHeaders(
                         Topics.SPECS,
                         0,
                         inbox.size(),

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class IntakeCallsTest {
     private final List<Wish> accepted = new ArrayList<>();
     private final Map<String, byte[]> store = new TreeMap<>();
-    private IntakeCore core = new IntakeCore(this::archived);
+    private IntakeCore core = new IntakeCore(this::archived, SealingSetup.OFF);
     private boolean archiveFails;
     private long offset;
 
@@ -177,11 +177,7 @@ class IntakeCallsTest {
     }
 
     private void tenant(String namespace) {
-        send(
-                "",
-                Json.text(TenantDocumentCodec.of(
-                        new Tenant(namespace, 0, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE))),
-                ChangeHeaders.NONE);
+        send("", Json.text(TenantDocumentCodec.of(Tenant.builder(namespace, 0).build())), ChangeHeaders.NONE);
     }
 
     /** Publishes an application of the namespace {@code shop}, and returns its calls that need consent. */
@@ -216,7 +212,14 @@ class IntakeCallsTest {
 
     private void send(String key, String value, ChangeHeaders headers) {
         for (StreamEffect effect : core.spec(new IncomingRecord(
-                Topics.SPECS, 0, offset++, key.isEmpty() ? null : bytes(key), bytes(value), headers, Instant.EPOCH))) {
+                Topics.SPECS,
+                0,
+                offset++,
+                key.isEmpty() ? null : bytes(key),
+                bytes(value),
+                headers,
+                Instant.EPOCH,
+                false))) {
             if (effect instanceof StreamEffect.Publish publish) {
                 accepted.add((Wish) publish.value());
             } else if (effect instanceof StreamEffect.StoreValue keep) {
@@ -230,7 +233,7 @@ class IntakeCallsTest {
     }
 
     private void restart() throws UnreadableRecordException {
-        core = new IntakeCore(this::archived);
+        core = new IntakeCore(this::archived, SealingSetup.OFF);
         for (Map.Entry<String, byte[]> entry : store.entrySet()) {
             core.restore(entry.getKey(), entry.getValue());
         }

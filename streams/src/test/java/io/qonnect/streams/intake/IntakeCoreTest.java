@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.OrphanDeletionFormat;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class IntakeCoreTest {
-    private final IntakeCore core = new IntakeCore();
+    private final IntakeCore core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
 
     @Test
     void acceptsASpecAsTheGenerationOfItsOffset() {
@@ -143,7 +144,11 @@ class IntakeCoreTest {
 
         Wish wish = published(put(2, "shop", new String(OrphanDeletionFormat.orphan(), StandardCharsets.UTF_8)));
 
-        assertThat(wish).isEqualTo(new Wish(AppKey.parse("shop"), 2, ApplicationSpecHasher.DELETED, true, null, true));
+        assertThat(wish)
+                .isEqualTo(Wish.builder(AppKey.parse("shop"), 2, ApplicationSpecHasher.DELETED)
+                        .deleted(true)
+                        .orphan(true)
+                        .build());
     }
 
     @Test
@@ -201,7 +206,7 @@ class IntakeCoreTest {
     @Test
     void remembersAcrossARestart() throws UnreadableRecordException {
         Wish wish = published(put(7, null, spec("shop", "web", 1)));
-        IntakeCore restarted = new IntakeCore();
+        IntakeCore restarted = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
         restarted.restore("wish/shop/shop", Json.bytes(wish));
         assertThat(restarted.spec(incoming(7, null, spec("shop", "web", 1))))
                 .containsExactly(new StreamEffect.Publish("shop/shop", wish));
@@ -218,7 +223,7 @@ class IntakeCoreTest {
         assertThat(kept).containsOnlyKeys("versions/shop/shop", "wish/shop/shop/11");
         keep(kept, late);
 
-        IntakeCore restarted = new IntakeCore();
+        IntakeCore restarted = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
         for (Map.Entry<String, Object> entry : kept.entrySet()) {
             restarted.restore(entry.getKey(), Json.bytes(entry.getValue()));
         }
@@ -241,7 +246,7 @@ class IntakeCoreTest {
         refused(keep(kept, put(11, null, other)));
         keep(kept, put(12, "shop", null));
 
-        IntakeCore restarted = new IntakeCore();
+        IntakeCore restarted = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
         for (Map.Entry<String, Object> entry : kept.entrySet()) {
             restarted.restore(entry.getKey(), Json.bytes(entry.getValue()));
         }
@@ -305,7 +310,7 @@ class IntakeCoreTest {
     }
 
     private static IncomingRecord incoming(long offset, @Nullable String key, @Nullable String value) {
-        return new IncomingRecord(
+        return IncomingRecord.withoutHeaders(
                 Topics.SPECS,
                 0,
                 offset,

@@ -3,6 +3,7 @@ package io.qonnect.streams.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.change.OwnerRelease;
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
@@ -40,7 +41,7 @@ class IntakeHandoverTest {
     private final List<IncomingRecord> inbox = new ArrayList<>();
     private final Map<String, byte[]> store = new TreeMap<>();
     private final Map<String, Wish> wishes = new TreeMap<>();
-    private IntakeCore core = new IntakeCore();
+    private IntakeCore core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
 
     @Test
     void refusalNamesAdoptAndAdvisesNoDeletion() {
@@ -338,7 +339,8 @@ class IntakeHandoverTest {
                 key.getBytes(StandardCharsets.UTF_8),
                 value == null ? null : value.getBytes(StandardCharsets.UTF_8),
                 headers,
-                Instant.EPOCH));
+                Instant.EPOCH,
+                false));
         return inbox.get(inbox.size() - 1);
     }
 
@@ -365,7 +367,7 @@ class IntakeHandoverTest {
     }
 
     private void restart() throws UnreadableRecordException {
-        core = new IntakeCore();
+        core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
         for (Map.Entry<String, byte[]> entry : store.entrySet()) {
             core.restore(entry.getKey(), entry.getValue());
         }

@@ -41,7 +41,7 @@ class IntakeKeptUsesTest {
     private final Map<String, byte[]> versions = new TreeMap<>();
     private final Map<String, Wish> wishes = new TreeMap<>();
     private Optional<Tenant> tenant = Optional.empty();
-    private IntakeCore core = new IntakeCore(this::archived);
+    private IntakeCore core = new IntakeCore(this::archived, SealingSetup.OFF);
     private long offset;
     private int reads;
 
@@ -88,7 +88,7 @@ class IntakeKeptUsesTest {
 
     @Test
     void keptVersionCountsBeforeItsTopicHasIt() {
-        core = new IntakeCore(KeptVersions.NONE);
+        core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
         publish("a", WEB, withoutRequest("big", 3));
         publish("a", WEB);
         limit("quota: {cpu: 1}");
@@ -290,8 +290,8 @@ class IntakeKeptUsesTest {
     private String send(String key, @Nullable String value, ChangeHeaders headers) {
         String verdict = "unchanged";
         byte[] bytes = value == null ? null : value.getBytes(UTF_8);
-        for (StreamEffect effect : core.spec(
-                new IncomingRecord(Topics.SPECS, 0, offset++, key.getBytes(UTF_8), bytes, headers, Instant.EPOCH))) {
+        for (StreamEffect effect : core.spec(new IncomingRecord(
+                Topics.SPECS, 0, offset++, key.getBytes(UTF_8), bytes, headers, Instant.EPOCH, false))) {
             if (effect instanceof StreamEffect.StoreValue keep) {
                 store.compute(keep.key(), (any, old) -> keep.value() == null ? null : Json.bytes(keep.value()));
             } else if (effect instanceof StreamEffect.Archive archive) {
@@ -325,7 +325,7 @@ class IntakeKeptUsesTest {
     }
 
     private void restart(KeptVersions archived) {
-        core = new IntakeCore(archived);
+        core = new IntakeCore(archived, SealingSetup.OFF);
         store.forEach(
                 (key, value) -> assertThatCode(() -> core.restore(key, value)).doesNotThrowAnyException());
     }

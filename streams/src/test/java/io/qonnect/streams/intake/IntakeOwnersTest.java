@@ -2,6 +2,7 @@ package io.qonnect.streams.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -28,7 +29,7 @@ class IntakeOwnersTest {
     private final List<IncomingRecord> inbox = new ArrayList<>();
     private final Map<String, byte[]> store = new TreeMap<>();
     private final Map<String, Wish> wishes = new TreeMap<>();
-    private IntakeCore core = new IntakeCore();
+    private IntakeCore core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
 
     @Test
     void refusesOtherWritersUntilTheyTakeOver() throws UnreadableRecordException {
@@ -158,7 +159,8 @@ class IntakeOwnersTest {
                 key.getBytes(StandardCharsets.UTF_8),
                 value == null ? null : value.getBytes(StandardCharsets.UTF_8),
                 headers,
-                Instant.EPOCH);
+                Instant.EPOCH,
+                false);
         inbox.add(record);
         return run(core.spec(record));
     }
@@ -180,7 +182,7 @@ class IntakeOwnersTest {
     }
 
     private void restart() throws UnreadableRecordException {
-        core = new IntakeCore();
+        core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
         for (Map.Entry<String, byte[]> entry : store.entrySet()) {
             core.restore(entry.getKey(), entry.getValue());
         }

@@ -21,6 +21,7 @@ import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
@@ -30,7 +31,6 @@ import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;
-import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.SealingSettings.Mode;
@@ -255,7 +255,8 @@ class IntakeSealingTest {
         Keyring rotated = intake.keys.rotated();
         intake.giveKeys(rotated);
         intake.reseal();
-        assertThat(intake.status()).isEqualTo(new SealingStatus(rotated.newest(), rotated.keyIds(), false, false));
+        assertThat(intake.status())
+                .isEqualTo(TestRecords.sealingStatus(rotated.newest(), rotated.keyIds(), false, false));
         assertThat(intake.publish(intake.sealed(withPassword("")))).isEqualTo(EventReasons.SPEC_UNCHANGED);
         assertThat(intake.publish(SealingFixture.sealed(withPassword(""), rotated)))
                 .isEqualTo(EventReasons.SPEC_UNCHANGED);
@@ -304,7 +305,7 @@ class IntakeSealingTest {
         assertThat(intake.status().undone()).isTrue();
         assertThat(intake.status().keyIds()).isEqualTo(intake.keys.keyIds());
         intake.start(new SealingSettings(Mode.On, false), fresh);
-        assertThat(intake.status()).isEqualTo(new SealingStatus(fresh.newest(), fresh.keyIds(), false, false));
+        assertThat(intake.status()).isEqualTo(TestRecords.sealingStatus(fresh.newest(), fresh.keyIds(), false, false));
         assertThat(intake.publish(SealingFixture.sealed(withPassword(""), fresh)))
                 .isEqualTo(EventReasons.SPEC_ACCEPTED);
     }

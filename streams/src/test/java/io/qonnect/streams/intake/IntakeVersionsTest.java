@@ -3,6 +3,7 @@ package io.qonnect.streams.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -39,7 +40,7 @@ class IntakeVersionsTest {
     private final Map<String, Wish> versions = new TreeMap<>();
     private final Map<Long, String> refused = new TreeMap<>();
     private final Set<Long> accepted = new TreeSet<>();
-    private IntakeCore core = new IntakeCore();
+    private IntakeCore core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
 
     @Test
     void acceptsOnlyTheExpectedGeneration() throws UnreadableRecordException {
@@ -171,17 +172,20 @@ class IntakeVersionsTest {
                   - name: web
                     manifests: [{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {content: %s}}]
                 """.formatted(content).getBytes(UTF_8);
-        ChangeHeaders change = new ChangeHeaders("ci", expected == null ? null : new ExpectedGeneration(expected));
+        ChangeHeaders change = ChangeHeaders.builder()
+                .author("ci")
+                .expected(expected == null ? null : new ExpectedGeneration(expected))
+                .build();
         int offset = inbox.size();
         inbox.add(new IncomingRecord(
-                Topics.SPECS, 0, offset, "shop".getBytes(UTF_8), value, change, START.plusSeconds(offset)));
+                Topics.SPECS, 0, offset, "shop".getBytes(UTF_8), value, change, START.plusSeconds(offset), false));
         run(core.spec(inbox.get(offset)));
     }
 
     private void restart(int changes) throws UnreadableRecordException {
         store.clear();
         changelog.subList(0, changes).forEach(this::keep);
-        core = new IntakeCore();
+        core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
         for (Map.Entry<String, byte[]> entry : store.entrySet()) {
             core.restore(entry.getKey(), entry.getValue());
         }

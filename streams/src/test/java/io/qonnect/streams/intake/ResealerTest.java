@@ -202,7 +202,8 @@ class ResealerTest {
 
     @Test
     void doesNotBringBackVersionsThatExpireMeanwhile() {
-        intake.apply(intake.core.spec(new IncomingRecord(Topics.SPECS, 0, 14, "shop/gone".getBytes(UTF_8), null)));
+        intake.apply(intake.core.spec(
+                IncomingRecord.withoutHeaders(Topics.SPECS, 0, 14, "shop/gone".getBytes(UTF_8), null)));
         intake.start(Mode.On);
         intake.step();
         intake.step();

@@ -53,7 +53,7 @@ final class SealingFixture {
     boolean unreadable;
     int versionReads;
     Instant now = Instant.parse("2026-03-02T09:00:00Z");
-    IntakeCore core = new IntakeCore();
+    IntakeCore core = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
 
     /** Returns an application with one component, which has a Secret of the application's name. */
     static String document(String name, String values) {
@@ -140,7 +140,7 @@ final class SealingFixture {
 
     String publish(String document, ChangeHeaders headers) {
         IncomingRecord record =
-                new IncomingRecord(Topics.SPECS, 0, specs.size(), null, document.getBytes(UTF_8), headers, now);
+                new IncomingRecord(Topics.SPECS, 0, specs.size(), null, document.getBytes(UTF_8), headers, now, false);
         specs.add(record);
         int refused = letters.size();
         int said = events.size();

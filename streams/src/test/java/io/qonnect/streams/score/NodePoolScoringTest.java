@@ -23,16 +23,12 @@ class NodePoolScoringTest {
             signals.cluster(cluster, "");
             signals.node(
                     cluster,
-                    new NodeReport(
-                                    "gpu",
-                                    true,
-                                    true,
-                                    true,
-                                    new Resources(4_000, 16L << 30, 0, 100),
-                                    Resources.ZERO,
-                                    Map.of(NodeLabels.INSTANCE_TYPE, "g5"),
-                                    Map.of())
-                            .withGpus(1));
+                    NodeReport.builder("gpu")
+                            .allocatable(new Resources(4_000, 16L << 30, 0, 100))
+                            .requested(Resources.ZERO)
+                            .labels(Map.of(NodeLabels.INSTANCE_TYPE, "g5"))
+                            .gpus(1)
+                            .build());
             signals.write("{cluster: %s, metric: cost.node, source: bill, value: 0.2 EUR/h}".formatted(cluster));
             gpuPrice(cluster, "4");
         }

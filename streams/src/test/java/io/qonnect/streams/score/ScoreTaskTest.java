@@ -15,6 +15,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
@@ -347,12 +348,12 @@ class ScoreTaskTest {
 
     private static Placement placement(String component, String cluster, CopyState state) {
         Stamp stamp = new Stamp(1, 1);
-        return new Placement(
+        return TestRecords.placement(
                 Bookinfo.KEY.component(component),
                 stamp,
                 7,
                 false,
-                List.of(new Placement.PlacedCopy(cluster, state, stamp, 7, 1, "test")),
+                List.of(TestRecords.placedCopy(cluster, state, stamp, 7, 1, "test")),
                 null,
                 Instant.EPOCH);
     }
@@ -368,26 +369,26 @@ class ScoreTaskTest {
     private static ClusterProfile power(String cluster, double watts) {
         ClusterProfile p = edit(cluster, null, null);
         Map<String, Fact> facts = new TreeMap<>(p.facts());
-        facts.put("power.node", new Fact(watts, "W", FactState.Fresh, "label", null, null));
+        facts.put(
+                "power.node", Fact.builder(watts, "W", FactState.Fresh, "label").build());
         return with(p, p.labels(), facts, p.sequence());
     }
 
     private static ClusterProfile with(
             ClusterProfile p, Map<String, String> labels, Map<String, Fact> facts, long sequence) {
-        return new ClusterProfile(
-                p.cluster(),
-                p.registered(),
-                p.tier(),
-                p.region(),
-                p.gatewayAddress(),
-                labels,
-                p.cordoned(),
-                p.ready(),
-                null,
-                facts,
-                p.capacity(),
-                p.incarnation(),
-                sequence);
+        return ClusterProfile.builder(p.cluster())
+                .registered(p.registered())
+                .tier(p.tier())
+                .region(p.region())
+                .gatewayAddress(p.gatewayAddress())
+                .labels(labels)
+                .cordoned(p.cordoned())
+                .ready(p.ready())
+                .facts(facts)
+                .capacity(p.capacity())
+                .incarnation(p.incarnation())
+                .sequence(sequence)
+                .build();
     }
 
     private static ClusterProfile edit(String cluster, @Nullable Resources requested, @Nullable String notReady) {
@@ -396,20 +397,21 @@ class ScoreTaskTest {
                 .findFirst()
                 .orElseThrow();
         Resources all = p.capacity().allocatable();
-        Capacity capacity = requested == null ? p.capacity() : new Capacity(1, all, requested, all.minus(requested));
-        return new ClusterProfile(
-                p.cluster(),
-                p.registered(),
-                p.tier(),
-                p.region(),
-                p.gatewayAddress(),
-                p.labels(),
-                p.cordoned(),
-                notReady == null,
-                notReady,
-                p.facts(),
-                capacity,
-                p.incarnation(),
-                p.sequence());
+        Capacity capacity =
+                requested == null ? p.capacity() : new Capacity(1, all, requested, all.minus(requested), null);
+        return ClusterProfile.builder(p.cluster())
+                .registered(p.registered())
+                .tier(p.tier())
+                .region(p.region())
+                .gatewayAddress(p.gatewayAddress())
+                .labels(p.labels())
+                .cordoned(p.cordoned())
+                .ready(notReady == null)
+                .notReadyReason(notReady)
+                .facts(p.facts())
+                .capacity(capacity)
+                .incarnation(p.incarnation())
+                .sequence(p.sequence())
+                .build();
     }
 }

@@ -15,6 +15,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
@@ -107,17 +108,13 @@ final class SignalFixture {
     /** Reports the cores that the pods on the node of a cluster request. */
     void load(String name, double requestedCores) {
         long cores = Objects.requireNonNull(nodeCores.get(name));
-        NodeReport node = new NodeReport(
-                "node",
-                true,
-                true,
-                true,
-                new Resources(cores * 1000, cores << 32, 1L << 36, 100),
-                new Resources(Math.round(requestedCores * 1000), 0, 0, 0),
-                Map.of(),
-                nodeReadings.getOrDefault(name, Map.of()));
+        NodeReport node = NodeReport.builder("node")
+                .allocatable(new Resources(cores * 1000, cores << 32, 1L << 36, 100))
+                .requested(new Resources(Math.round(requestedCores * 1000), 0, 0, 0))
+                .readings(nodeReadings.getOrDefault(name, Map.of()))
+                .build();
         for (Report report : List.of(
-                Report.of("agent", ++offset, new Heartbeat(1000, true, false)), Report.of("agent", ++offset, node))) {
+                Report.of("agent", ++offset, Heartbeat.builder(1000).build()), Report.of("agent", ++offset, node))) {
             assessed(assess.report(
                     name,
                     record(
@@ -130,7 +127,7 @@ final class SignalFixture {
     }
 
     private IncomingRecord record(String topic, String key, byte[] value) {
-        return new IncomingRecord(topic, 0, ++offset, key.getBytes(UTF_8), value);
+        return IncomingRecord.withoutHeaders(topic, 0, ++offset, key.getBytes(UTF_8), value);
     }
 
     /** Publishes the application with these fields under {@code qos}. */
@@ -163,8 +160,11 @@ final class SignalFixture {
                 ApplicationReader.read(yaml.getBytes(UTF_8)).orElseThrow().spec();
         spec = spec.withComponents(
                 List.of(spec.components().get(0).withSpread(spread).withData(data)));
-        scored(score.onWish(
-                roundTrip(new Wish(APP, ++offset, ApplicationSpecHasher.of(spec), false, spec), Wish.class)));
+        scored(score.onWish(roundTrip(
+                Wish.builder(APP, ++offset, ApplicationSpecHasher.of(spec))
+                        .spec(spec)
+                        .build(),
+                Wish.class)));
     }
 
     /** Places the component, with the given duration of its last move in seconds. */
@@ -175,7 +175,7 @@ final class SignalFixture {
     void place(String cluster, long moveSeconds, Instant decidedAt) {
         Stamp stamp = new Stamp(1, ++offset);
         List<Placement.PlacedCopy> copies =
-                List.of(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
+                List.of(TestRecords.placedCopy(cluster, CopyState.Serving, stamp, 1, 1, ""));
         scored(score.onPlacement(new Placement(
                 APP.component("web"),
                 stamp,
@@ -366,9 +366,9 @@ final class SignalFixture {
         List<Placement.PlacedCopy> copies = new ArrayList<>();
         new TreeMap<>(numbers).forEach((cluster, number) -> {
             Slot slot = number == 0 ? Slot.site("web", cluster) : Slot.numbered("web", number);
-            copies.add(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, "", slot.id()));
+            copies.add(new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 1, 1, "", slot.id(), null));
         });
-        scored(score.onPlacement(new Placement(APP.component("web"), stamp, 1, false, copies, null, now)));
+        scored(score.onPlacement(TestRecords.placement(APP.component("web"), stamp, 1, false, copies, null, now)));
         tick();
     }
 }

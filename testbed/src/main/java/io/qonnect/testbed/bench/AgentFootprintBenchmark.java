@@ -49,7 +49,7 @@ public final class AgentFootprintBenchmark {
     public Map<String, Object> run() throws InterruptedException {
         String cluster = target.kubeconfigs().keySet().iterator().next();
         SmallAppWorkload apps =
-                SmallAppWorkload.fresh(1).within(new ClusterAffinity(List.of(cluster), Map.of(), List.of()));
+                SmallAppWorkload.fresh(1).within(ClusterAffinity.of(List.of(cluster), Map.of(), List.of()));
         List<Map<String, Object>> samples = new ArrayList<>();
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
                 ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, apps, progressLog)) {

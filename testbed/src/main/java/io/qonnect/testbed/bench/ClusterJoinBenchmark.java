@@ -44,7 +44,7 @@ public final class ClusterJoinBenchmark {
     /** Runs the measurement, removes all applications, and returns the report. */
     public Map<String, Object> run() throws InterruptedException {
         SmallAppWorkload others =
-                SmallAppWorkload.fresh(1).within(new ClusterAffinity(List.of(), Map.of(), joiningClusters.names()));
+                SmallAppWorkload.fresh(1).within(ClusterAffinity.of(List.of(), Map.of(), joiningClusters.names()));
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
                 ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, others, progressLog)) {
             WarmUpPlan warmUpPlan = load.warmUp(settings.rate(), settings.warmup());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The agent of an {@link ExampleCluster} in simulated time. Its pods take some seconds to start and to stop. */
 final class PastAgent {
     private static final String INCARNATION = "past-week";
-    private static final Heartbeat HEARTBEAT = new Heartbeat(2000, true, false);
+    private static final Heartbeat HEARTBEAT = Heartbeat.builder(2000).build();
     private static final Duration STOP = Duration.ofSeconds(4);
 
     private final ExampleCluster cluster;
@@ -72,16 +72,12 @@ final class PastAgent {
         boolean runs = copy.state().runs();
         running.compute(component, (same, before) -> runs ? copy : null);
         int pods = runs ? (int) copy.request().pods() : 0;
-        ComponentReport report = new ComponentReport(
-                component,
-                copy.stamp(),
-                copy.generation(),
-                runs ? CopyCondition.Available : CopyCondition.Gone,
-                runs,
-                pods,
-                pods,
-                null,
-                null);
+        ComponentReport report = ComponentReport.builder(
+                        component, copy.stamp(), copy.generation(), runs ? CopyCondition.Available : CopyCondition.Gone)
+                .podsScheduled(runs)
+                .readyReplicas(pods)
+                .wantedReplicas(pods)
+                .build();
         reports.accept(Report.COMPONENT_KEY + component, Report.of(INCARNATION, ++sequence, report));
     }
 
@@ -95,8 +91,11 @@ final class PastAgent {
         int count = cluster.nodes().count();
         Resources share = new Resources(load.cpuMillis() / count, load.memoryBytes() / count, 0, load.pods() / count);
         for (NodeSpec node : cluster.nodeSpecs()) {
-            NodeReport report = new NodeReport(
-                    node.name(), true, true, true, cluster.nodes().size(), share, node.labels(), Map.of());
+            NodeReport report = NodeReport.builder(node.name())
+                    .allocatable(cluster.nodes().size())
+                    .requested(share)
+                    .labels(node.labels())
+                    .build();
             reports.accept(Report.NODE_KEY + node.name(), Report.of(INCARNATION, ++sequence, report));
         }
     }

@@ -18,7 +18,7 @@ final class TopicLog {
     private record Entry(
             String topic, long offset, Instant at, @Nullable String key, Object value) {
         TopicRecord toRecord() {
-            return new TopicRecord(
+            return TopicRecord.withoutHeaders(
                     topic, 0, offset, at.toEpochMilli(), key, value instanceof byte[] json ? json : Json.bytes(value));
         }
     }

@@ -141,7 +141,8 @@ public record TestbedClusterSpec(String name, Tier tier, Profile profile) {
      */
     public ClusterRegistration realRegistration(boolean flat) {
         return unlinkedRegistration()
-                .withConnectivity(new Connectivity(null, flat ? "testbed" : null, ServiceExposureMode.NODES, Map.of()));
+                .withConnectivity(
+                        new Connectivity(null, flat ? "testbed" : null, ServiceExposureMode.NODES, Map.of(), null));
     }
 
     /**

@@ -61,7 +61,7 @@ public final class SoakRunner {
         List<String> clusters =
                 federation.clusters().stream().map(TestbedClusterSpec::name).toList();
         ClusterAffinity affinity = clusters.size() < TWO_IN_EACH_TIER
-                ? new ClusterAffinity(clusters, Map.of(), List.of())
+                ? ClusterAffinity.of(clusters, Map.of(), List.of())
                 : ClusterAffinity.ANY;
         try (TopicRecorder recorder = new TopicRecorder(federation.bootstrapServers(), clusters);
                 SoakSpecPublisher publisher =

@@ -52,7 +52,7 @@ final class SoakSpecPublisher implements AutoCloseable {
         this.bootstrap = bootstrap;
         this.random = new SplittableRandom(~seed);
         for (int i = 0; i < NAMESPACES; i++) {
-            apps.add(new SmallAppWorkload("soak-" + i, 1 + i % 2, affinity));
+            apps.add(new SmallAppWorkload("soak-" + i, 1 + i % 2, affinity, false));
         }
         this.producer = producer();
     }

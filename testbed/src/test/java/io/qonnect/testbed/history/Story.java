@@ -8,6 +8,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionInputs;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -203,14 +204,14 @@ final class Story {
 
     void placement(AppKey application, Stamp stamp, long generation, boolean deleted, Copy... copies) {
         List<Placement.PlacedCopy> placed = Arrays.stream(copies)
-                .map(c -> new Placement.PlacedCopy(
+                .map(c -> TestRecords.placedCopy(
                         c.cluster(), c.state(), c.stamp(), c.generation(), c.replicas(), c.reason()))
                 .toList();
         record(
                 Topics.PLACEMENTS,
                 null,
                 web(application).toString(),
-                Json.text(new Placement(web(application), stamp, generation, deleted, placed, null, now())));
+                Json.text(TestRecords.placement(web(application), stamp, generation, deleted, placed, null, now())));
     }
 
     void command(AppKey application, Stamp stamp, long generation, Command.Action action) {
@@ -224,17 +225,24 @@ final class Story {
                 Topics.commands(EDGE),
                 null,
                 web(application).toString(),
-                Json.text(new Command(web(application), stamp, generation, action, 1, listed)));
+                Json.text(Command.builder(web(application), stamp, generation, action)
+                        .replicas(1)
+                        .objects(listed)
+                        .build()));
     }
 
     void report(AppKey application, Stamp stamp, CopyCondition condition) {
-        ComponentReport body = new ComponentReport(web(application), stamp, 0, condition, true, 1, 1, null, null);
+        ComponentReport body = ComponentReport.builder(web(application), stamp, 0, condition)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
         record(Topics.reports(EDGE), null, "component/" + web(application), Json.text(Report.of("i", 1, body)));
     }
 
     /** Adds a heartbeat of a cluster whose watchdog has the given fence timeout. */
     void beat(String cluster, Duration fence) {
-        Heartbeat beat = new Heartbeat(250, true, false, fence.toMillis());
+        Heartbeat beat = Heartbeat.builder(250).fenceMillis(fence.toMillis()).build();
         record(Topics.reports(cluster), null, "heartbeat", Json.text(Report.of("i", 1, beat)));
     }
 

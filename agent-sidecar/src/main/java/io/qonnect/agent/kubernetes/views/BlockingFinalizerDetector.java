@@ -26,10 +26,9 @@ final class BlockingFinalizerDetector {
         }
         return names.isEmpty() || !object.path("metadata").has("deletionTimestamp")
                 ? null
-                : new HealthIssue(
+                : HealthIssue.temporary(
                         "Terminating",
                         ref.text() + " is being deleted, and stays until somebody removes its finalizer "
-                                + String.join(", ", names),
-                        false);
+                                + String.join(", ", names));
     }
 }

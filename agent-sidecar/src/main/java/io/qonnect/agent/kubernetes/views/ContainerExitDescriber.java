@@ -41,7 +41,8 @@ public final class ContainerExitDescriber {
                     reason,
                     container.text() + " was killed: " + memory(container) + " (OOMKilled)"
                             + terminationCountSuffix(container),
-                    lasting);
+                    lasting,
+                    false);
         }
         if (reason.equals("StartError") || reason.equals("ContainerCannotRun")) {
             return notStarted(container, runtimeMessage, lasting);
@@ -51,7 +52,8 @@ public final class ContainerExitDescriber {
                 "CrashLoopBackOff",
                 container.text() + " ended with exit code " + code(ended) + " after " + seconds + " s"
                         + terminationCountSuffix(container) + (runtimeMessage.isEmpty() ? "" : ": " + runtimeMessage),
-                lasting);
+                lasting,
+                false);
     }
 
     /**
@@ -62,7 +64,8 @@ public final class ContainerExitDescriber {
         return new HealthIssue(
                 "StartError",
                 container.text() + " cannot be started: " + abbreviate(runtimeMessage),
-                lasting || COMMAND_MISSING.matcher(runtimeMessage).find());
+                lasting || COMMAND_MISSING.matcher(runtimeMessage).find(),
+                false);
     }
 
     /**

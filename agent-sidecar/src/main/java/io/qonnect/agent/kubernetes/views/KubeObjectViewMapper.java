@@ -166,14 +166,15 @@ public final class KubeObjectViewMapper {
         }
         return lasting == null || refused == null
                 ? HealthIssue.worse(lasting, refused)
-                : new HealthIssue(refused.reason(), refused.message() + "; " + lasting.message(), true);
+                : HealthIssue.lasting(refused.reason(), refused.message() + "; " + lasting.message());
     }
 
     private static HealthIssue issueFromCondition(JsonNode object, JsonNode condition, boolean lasting) {
         return new HealthIssue(
                 condition.path("reason").asText("Failed"),
                 name(object) + ": " + condition.path("message").asText(),
-                lasting);
+                lasting,
+                false);
     }
 
     public static NodeView node(JsonNode node) {

@@ -90,7 +90,8 @@ final class PodIssueDetector {
                 : new HealthIssue(
                         reason,
                         (container.text() + ": " + reason + " " + ContainerExitDescriber.abbreviate(message)).strip(),
-                        lasting);
+                        lasting,
+                        false);
     }
 
     /**
@@ -101,11 +102,10 @@ final class PodIssueDetector {
         for (JsonNode condition : pod.path("status").path("conditions")) {
             if (condition.path("type").asText().equals("PodScheduled")
                     && condition.path("status").asText().equals("False")) {
-                return new HealthIssue(
+                return HealthIssue.temporary(
                         condition.path("reason").asText("Unschedulable"),
                         "pod " + pod.path("metadata").path("name").asText() + " waits for a node: "
-                                + condition.path("message").asText(),
-                        false);
+                                + condition.path("message").asText());
             }
         }
         return null;

@@ -87,8 +87,8 @@ final class PodStabilityReader {
             String name = pod.path("metadata").path("name").asText();
             String words = ContainerExitDescriber.abbreviate(
                     pod.path("status").path("message").asText());
-            failure = new HealthIssue(
-                    reason.isEmpty() ? "PodFailed" : reason, "pod " + name + " failed: " + words, false);
+            failure =
+                    HealthIssue.temporary(reason.isEmpty() ? "PodFailed" : reason, "pod " + name + " failed: " + words);
         }
         return new PodTermination(at, lived, failure);
     }

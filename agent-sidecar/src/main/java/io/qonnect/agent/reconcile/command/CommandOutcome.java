@@ -34,13 +34,9 @@ public record CommandOutcome(
     public static final String ALREADY_EXISTS = "AlreadyExists";
 
     /** Creates an outcome without a requested delay. */
-    public CommandOutcome(Phase phase, AppInventory inventory, @Nullable String reason, @Nullable String message) {
-        this(phase, inventory, reason, message, 0);
-    }
-
-    public CommandOutcome(
-            Phase phase, AppInventory inventory, @Nullable String reason, @Nullable String message, long waitMillis) {
-        this(phase, inventory, reason, message, waitMillis, Map.of(), List.of(), List.of());
+    public static CommandOutcome of(
+            Phase phase, AppInventory inventory, @Nullable String reason, @Nullable String message) {
+        return new CommandOutcome(phase, inventory, reason, message, 0, Map.of(), List.of(), List.of());
     }
 
     /** State of a command. */
@@ -89,7 +85,7 @@ public record CommandOutcome(
     }
 
     public static CommandOutcome of(Phase phase, AppInventory inventory) {
-        return new CommandOutcome(phase, inventory, null, null);
+        return of(phase, inventory, null, null);
     }
 
     /** Returns the same outcome with another phase, reason and message. */

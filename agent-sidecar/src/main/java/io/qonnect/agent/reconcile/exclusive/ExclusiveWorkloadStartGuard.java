@@ -37,7 +37,7 @@ public final class ExclusiveWorkloadStartGuard {
     public Optional<CommandOutcome> obstacle(
             Command command, AppInventory inventory, ObjectRef ref, Optional<JsonNode> live) {
         if (!permit.hasRecentAck()) {
-            return Optional.of(new CommandOutcome(
+            return Optional.of(CommandOutcome.of(
                     Phase.Retry,
                     inventory,
                     "NotHeard",
@@ -48,7 +48,7 @@ public final class ExclusiveWorkloadStartGuard {
         if ((live.isPresent() && !fenced) || (newer && permit.isCommandFresh(command.lastReport()))) {
             return Optional.empty();
         }
-        return Optional.of(new CommandOutcome(
+        return Optional.of(CommandOutcome.of(
                 Phase.Fenced,
                 inventory,
                 "Fenced",

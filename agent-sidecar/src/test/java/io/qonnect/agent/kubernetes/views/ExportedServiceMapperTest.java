@@ -62,8 +62,9 @@ class ExportedServiceMapperTest {
     void offersReadyPodsAndTheirNodes() {
         service("NodePort", "");
 
-        assertThat(endpoints().pods()).containsExactly(new Endpoint("10.1.0.5", Map.of("http", 8080), "back-0", null));
-        assertThat(endpoints().exposed()).containsExactly(new Endpoint("192.0.2.1", Map.of("http", 30001)));
+        assertThat(endpoints().pods())
+                .containsExactly(new Endpoint("10.1.0.5", Map.of("http", 8080), "back-0", null, Map.of(), Map.of()));
+        assertThat(endpoints().exposed()).containsExactly(Endpoint.of("192.0.2.1", Map.of("http", 30001)));
     }
 
     @Test
@@ -72,7 +73,7 @@ class ExportedServiceMapperTest {
         assertThat(endpoints().exposed()).isEmpty();
 
         exported.resolved(Map.of("lb.example.org", List.of("198.51.100.7")));
-        assertThat(endpoints().exposed()).containsExactly(new Endpoint("198.51.100.7", Map.of("http", 20001)));
+        assertThat(endpoints().exposed()).containsExactly(Endpoint.of("198.51.100.7", Map.of("http", 20001)));
 
         exported.slice("shop/back-x", null);
         assertThat(endpoints()).isEqualTo(ServiceEndpoints.NONE);

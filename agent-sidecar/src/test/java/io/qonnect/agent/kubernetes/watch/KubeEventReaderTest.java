@@ -93,7 +93,7 @@ class KubeEventReaderTest {
 
         looks(1);
         assertThat(cluster.verdict().issue())
-                .isEqualTo(new HealthIssue("Unhealthy", "pod x-1-a: Readiness probe failed: 503", false));
+                .isEqualTo(HealthIssue.temporary("Unhealthy", "pod x-1-a: Readiness probe failed: 503"));
         assertThat(changed).containsExactly(new ObjectOwner("shop", "shop", "web"));
 
         looks(30);

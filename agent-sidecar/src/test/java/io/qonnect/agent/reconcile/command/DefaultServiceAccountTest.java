@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
 import io.qonnect.kb.command.Command;
@@ -21,7 +22,7 @@ class DefaultServiceAccountTest {
     private static final ObjectRef ACCOUNT = new ObjectRef("v1", "ServiceAccount", "shop", "default");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
 
     /** Changing the default service account is the usual way to configure a private registry. */
     @Test
@@ -50,7 +51,8 @@ class DefaultServiceAccountTest {
         assertThat(live().at("/metadata/labels").isMissingNode()).isTrue();
 
         act(run(4, config(), accountWithSecret()));
-        assertThat(act(new Command(WEB, new Stamp(7, 5), 3, Command.Action.Stop, 0, List.of()))
+        assertThat(act(Command.builder(WEB, new Stamp(7, 5), 3, Command.Action.Stop)
+                                .build())
                         .phase())
                 .isEqualTo(Phase.Stopping);
         assertThat(api.objects).containsOnlyKeys(ACCOUNT);
@@ -78,7 +80,10 @@ class DefaultServiceAccountTest {
     }
 
     private static Command run(long seq, ObjectNode... objects) {
-        return new Command(WEB, new Stamp(7, seq), 3, Command.Action.Run, 1, List.of(objects));
+        return Command.builder(WEB, new Stamp(7, seq), 3, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
     }
 
     private static ObjectNode config() {

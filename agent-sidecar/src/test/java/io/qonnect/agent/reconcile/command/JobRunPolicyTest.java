@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
@@ -32,7 +33,7 @@ class JobRunPolicyTest {
     private static final int NOTE = 4;
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
 
     @Test
     void keepsAnUnrecordedJobWhenAddressesChange() {
@@ -111,7 +112,10 @@ class JobRunPolicyTest {
     }
 
     private CommandOutcome act(long seq, JsonNode... objects) {
-        Command command = new Command(MIGRATION, new Stamp(7, seq), seq, Command.Action.Run, 1, List.of(objects));
+        Command command = Command.builder(MIGRATION, new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .build();
         return reconciler.reconcile(command, api.inventory(MIGRATION.application()));
     }
 

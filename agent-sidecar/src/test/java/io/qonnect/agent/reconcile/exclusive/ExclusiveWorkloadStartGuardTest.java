@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.data.kubernetes.KubeDataCluster;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
@@ -19,6 +20,8 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.ReportPosition;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +33,10 @@ class ExclusiveWorkloadStartGuardTest {
     private static final ObjectRef REF = ObjectRef.of(workload());
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler =
-            new ComponentReconciler(api, new OwnershipLabeler("qonnect"), new ExclusiveComponentWriteGuard() {
+    private final ComponentReconciler reconciler = new ComponentReconciler(
+            api,
+            new OwnershipLabeler("qonnect"),
+            new ExclusiveComponentWriteGuard() {
                 @Override
                 public boolean hasRecentAck() {
                     return heard;
@@ -41,7 +46,10 @@ class ExclusiveWorkloadStartGuardTest {
                 public boolean isCommandFresh(@Nullable ReportPosition to) {
                     return heard && to != null && to.sequence() >= since;
                 }
-            });
+            },
+            Clock.systemUTC(),
+            Duration.ZERO,
+            KubeDataCluster.DEFAULT_IMAGE);
     private boolean heard = true;
     private long since = 10;
 
@@ -58,15 +66,11 @@ class ExclusiveWorkloadStartGuardTest {
     }
 
     private CommandOutcome act(long seq, long answers) {
-        Command command = new Command(
-                WEB,
-                new Stamp(7, seq),
-                1,
-                Command.Action.Run,
-                2,
-                new ReportPosition("me", answers),
-                List.of(workload()),
-                false);
+        Command command = Command.builder(WEB, new Stamp(7, seq), 1, Command.Action.Run)
+                .replicas(2)
+                .lastReport(new ReportPosition("me", answers))
+                .objects(List.of(workload()))
+                .build();
         return reconciler.reconcile(command, api.inventory(WEB.application()));
     }
 
@@ -104,8 +108,11 @@ class ExclusiveWorkloadStartGuardTest {
         act(1, 10);
         ObjectNode renamed = workload();
         renamed.withObject("/metadata").put("name", "web-v2");
-        Command command = new Command(
-                WEB, new Stamp(7, 2), 1, Command.Action.Run, 2, new ReportPosition("me", 10), List.of(renamed), false);
+        Command command = Command.builder(WEB, new Stamp(7, 2), 1, Command.Action.Run)
+                .replicas(2)
+                .lastReport(new ReportPosition("me", 10))
+                .objects(List.of(renamed))
+                .build();
 
         reconciler.reconcile(command, api.inventory(WEB.application()), ReconcileContext.alone(false));
 

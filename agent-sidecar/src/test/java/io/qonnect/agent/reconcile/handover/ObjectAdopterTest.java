@@ -8,6 +8,7 @@ import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
@@ -29,7 +30,7 @@ class ObjectAdopterTest {
     private static final String SYSTEM = "/metadata/labels/qonnect.io~1system";
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
 
     @BeforeEach
     void createForeignDeployment() {
@@ -120,16 +121,12 @@ class ObjectAdopterTest {
     @Test
     void labelsThePodsOfExclusiveComponents() {
         Command plain = command(1, true, deployment("web:1"));
-        Command exclusive = new Command(
-                WEB,
-                plain.stamp(),
-                1,
-                Command.Action.Run,
-                1,
-                new ReportPosition("agent", 1),
-                plain.objects(),
-                false,
-                true);
+        Command exclusive = Command.builder(WEB, plain.stamp(), 1, Command.Action.Run)
+                .replicas(1)
+                .lastReport(new ReportPosition("agent", 1))
+                .objects(plain.objects())
+                .adopt(true)
+                .build();
 
         assertThat(reconciler
                         .reconcile(exclusive, api.inventory(WEB.application()))
@@ -181,7 +178,11 @@ class ObjectAdopterTest {
     }
 
     private static Command command(long seq, boolean adopt, ObjectNode... objects) {
-        return new Command(WEB, new Stamp(7, seq), seq, Command.Action.Run, 1, null, List.of(objects), false, adopt);
+        return Command.builder(WEB, new Stamp(7, seq), seq, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(objects))
+                .adopt(adopt)
+                .build();
     }
 
     private static ObjectNode config(String colour) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
@@ -14,6 +15,7 @@ import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Endpoint;
 import io.qonnect.kb.link.ExportedPort;
 import io.qonnect.kb.link.LinkLabels;
@@ -109,7 +111,7 @@ class ClusterLinkApplierTest {
         appliers.computeIfAbsent(
                         namespace,
                         key -> new ClusterLinkApplier(withFamilies(), new OwnershipLabeler("qonnect"), application))
-                .apply(new Links(application, new Stamp(1, 1), List.of(), List.of(objects)));
+                .apply(TestRecords.links(application, new Stamp(1, 1), List.of(), List.of(objects)));
     }
 
     private JsonNode live(ObjectRef ref) {
@@ -306,7 +308,8 @@ class ClusterLinkApplierTest {
                                         Set.of(),
                                         List.of(),
                                         true,
-                                        false)),
+                                        false,
+                                        EntryDetails.NONE)),
                         null));
 
         apply();
@@ -322,8 +325,8 @@ class ClusterLinkApplierTest {
         JsonNode uid = live(SLICE).at("/metadata/uid");
         AppKey store = AppKey.parse("shop/store");
         ClusterLinkApplier taker = new ClusterLinkApplier(api, new OwnershipLabeler("qonnect"), store);
-        Links links =
-                new Links(store, new Stamp(1, 1), List.of(), List.of(slice("10.2.0.6", "{'port': 80}")), List.of());
+        Links links = new Links(
+                store, new Stamp(1, 1), List.of(), List.of(slice("10.2.0.6", "{'port': 80}")), List.of(), List.of());
         assertThatThrownBy(() -> taker.apply(links)).isInstanceOf(ApiFailure.class);
 
         taker.setPartners(new HandoverPartners(Set.of("shop"), Set.of()));

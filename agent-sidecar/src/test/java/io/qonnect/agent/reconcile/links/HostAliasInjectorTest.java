@@ -11,6 +11,7 @@ import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
@@ -43,7 +44,7 @@ class HostAliasInjectorTest {
         service.withArray("/spec/ports").addObject().put("port", 80).put("nodePort", 30080);
         api.createNamespace("shop");
         api.apply(labels.markLink(service, SHOP), true);
-        linked.recordLinks(new Links(SHOP, new Stamp(1, 1), List.of(), List.of(service)));
+        linked.recordLinks(TestRecords.links(SHOP, new Stamp(1, 1), List.of(), List.of(service)));
     }
 
     private static ObjectNode object(String apiVersion, String kind, String name) {
@@ -72,8 +73,11 @@ class HostAliasInjectorTest {
     }
 
     private ObjectNode pinned(ObjectNode workload, Optional<JsonNode> live) throws ApiFailure {
-        Command command =
-                new Command(SHOP.component("store"), new Stamp(1, 2), 1, Command.Action.Run, 1, null, listed, true);
+        Command command = Command.builder(SHOP.component("store"), new Stamp(1, 2), 1, Command.Action.Run)
+                .replicas(1)
+                .objects(listed)
+                .permanent(true)
+                .build();
         ObjectNode marked = workload.deepCopy();
         new HostAliasInjector(withAddresses(), labels, linked, command).addHostAliases(marked, live);
         return marked;
@@ -151,7 +155,7 @@ class HostAliasInjectorTest {
                 .put("name", "store-qonnect")
                 .putObject("labels")
                 .put(Links.EXPORT, "store");
-        linked.recordLinks(new Links(SHOP, new Stamp(1, 1), List.of(), List.of(export, standIn)));
+        linked.recordLinks(TestRecords.links(SHOP, new Stamp(1, 1), List.of(), List.of(export, standIn)));
 
         ObjectNode created = pinned(web, Optional.empty());
         assertThat(created.at(ALIASES)).hasSize(1);

@@ -8,6 +8,7 @@ import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
+import io.qonnect.agent.reconcile.TestReconcilers;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
@@ -22,7 +23,7 @@ class StaleServerDefaultsRemoverTest {
     private static final ComponentKey WEB = ComponentKey.parse("shop/shop/web");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
-    private final ComponentReconciler reconciler = new ComponentReconciler(api, new OwnershipLabeler("qonnect"));
+    private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, new OwnershipLabeler("qonnect"));
 
     /**
      * The server has added default parameters for rolling updates. The agent must remove these parameters, because the
@@ -170,8 +171,10 @@ class StaleServerDefaultsRemoverTest {
     }
 
     private CommandOutcome run(long seq, String spec) {
-        Command command =
-                new Command(WEB, new Stamp(7, seq), 3, Command.Action.Run, 1, List.of(deployment("{" + spec + "}")));
+        Command command = Command.builder(WEB, new Stamp(7, seq), 3, Command.Action.Run)
+                .replicas(1)
+                .objects(List.of(deployment("{" + spec + "}")))
+                .build();
         return reconciler.reconcile(command, api.inventory(WEB.application()));
     }
 

@@ -230,7 +230,7 @@ public final class RestoreCommand extends BaseCommand {
                     last.set(view);
                     List<String> open = new ArrayList<>(RestorePreconditions.unmet(view, clusters));
                     keys.awaited(view).ifPresentOrElse(open::add, () -> keys.require(view));
-                    return new OperationProgress(
+                    return OperationProgress.of(
                             open.isEmpty() ? OperationProgress.Outcome.Done : OperationProgress.Outcome.Waiting, open);
                 });
         return Objects.requireNonNull(last.get());

@@ -144,7 +144,7 @@ public final class ResumeCommand extends BaseCommand {
         console().message("The stop to end: " + stop);
         RecordPosition at = connection
                 .federation()
-                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, null, null, Instant.now()));
+                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, null, null, Instant.now(), null));
         console().data("resume is ordered: " + at);
         console().suggestNext("events");
         return ExitCode.OK;
@@ -162,7 +162,7 @@ public final class ResumeCommand extends BaseCommand {
         failed.forEach(l -> console().message("To be tried again: " + l));
         RecordPosition at = connection
                 .federation()
-                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, key, decision.stamp(), Instant.now()));
+                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, key, decision.stamp(), Instant.now(), null));
         console().data(shown + " is to be tried again: " + at);
         console().suggestNext("get components " + shown + " -w");
         return ExitCode.OK;

@@ -112,7 +112,7 @@ public final class SetTenantCommand extends BaseCommand {
         FederationView view =
                 connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
         ObjectNode document = TenantDocumentCodec.of(TenantLimitPredictor.tenant(view, namespace)
-                .orElse(new Tenant(namespace, 0, false, List.of(), List.of(), List.of(), Tenant.Quota.NONE)));
+                .orElse(Tenant.builder(namespace, 0).build()));
         ObjectNode limits = document.withObjectProperty("spec");
         setList(limits, "clusters", clusters);
         setList(limits, "hosts", hosts);

@@ -100,8 +100,8 @@ public record TenantPublisher(ConnectionOptions connection, Console console, boo
                 throw RequestFailed.notAccepted(TenantRefusal.sentence(refusal));
             });
             return TenantResolver.generation(view.tenants(), namespace) >= offset
-                    ? new OperationProgress(OperationProgress.Outcome.Done, List.of())
-                    : new OperationProgress(
+                    ? OperationProgress.of(OperationProgress.Outcome.Done, List.of())
+                    : OperationProgress.of(
                             OperationProgress.Outcome.Waiting,
                             List.of("waiting for the tenant at offset " + offset + " to be accepted"));
         });

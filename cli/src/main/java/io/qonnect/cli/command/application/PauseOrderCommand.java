@@ -52,7 +52,7 @@ abstract class PauseOrderCommand extends BaseCommand {
                 .filter(found -> !found.deleted())
                 .orElseThrow(() -> ApplicationName.notFound(decided, key));
         if ((decision.pause() != null) != paused) {
-            connection.federation().sendOrder(new OperatorOrder(kind, key, decision.stamp(), Instant.now()));
+            connection.federation().sendOrder(new OperatorOrder(kind, key, decision.stamp(), Instant.now(), null));
         }
         OperationProgress end =
                 ProgressWaiter.until(connection, console(), limit, view -> PauseProgress.of(view, key, paused));

@@ -307,7 +307,7 @@ final class PublishInputOptions {
                 bundle.add(source, key, path -> new Chart(path, chart.values, chart.settings, target));
             }
         }
-        return new ManifestApplicationFactory(key, tiers, weighed, without, hooks)
+        return new ManifestApplicationFactory(key, tiers, weighed, without, hooks, List.of(), null, Map.of())
                 .withClusters(clusters)
                 .withEntry(entry)
                 .withData(data)

@@ -114,7 +114,7 @@ final class SpecPublisher {
         DeadLetter refusal = verdict.refusal();
         return refusal == null
                 ? OperationProgress.ofSpec(view, sent.request().key(), sent.offset(), verdict)
-                : new OperationProgress(
+                : OperationProgress.of(
                         OperationProgress.Outcome.Refused,
                         CommandLineChanges.withCode(refusal.problems(), refusal.code()));
     }

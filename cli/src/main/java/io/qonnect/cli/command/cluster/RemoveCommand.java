@@ -188,7 +188,7 @@ public final class RemoveCommand extends BaseCommand {
             ClusterDrainStatus left = ClusterDrainStatus.of(view, name);
             List<String> lines = Stream.concat(left.lines().stream(), left.oldClaimLines().stream())
                     .toList();
-            return new OperationProgress(
+            return OperationProgress.of(
                     lines.isEmpty() ? OperationProgress.Outcome.Done : OperationProgress.Outcome.Waiting, lines);
         });
     }

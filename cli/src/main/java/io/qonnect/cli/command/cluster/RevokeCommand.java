@@ -115,7 +115,7 @@ public final class RevokeCommand extends BaseCommand {
                 view -> confirmation(view)
                                 .filter(event -> !earlier.equals(Optional.of(event)))
                                 .isPresent()
-                        ? new OperationProgress(OperationProgress.Outcome.Done, List.of())
+                        ? OperationProgress.of(OperationProgress.Outcome.Done, List.of())
                         : new OperationProgress(
                                 OperationProgress.Outcome.Waiting, List.of("no lead has confirmed yet"), help));
     }

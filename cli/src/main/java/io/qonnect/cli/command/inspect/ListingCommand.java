@@ -216,6 +216,6 @@ abstract class ListingCommand extends BaseCommand {
 
     private static <T> ResourceListing.Column<T> column(String title, Function<T, String> cell) {
         return new ResourceListing.Column<>(
-                title, false, cell.andThen(text -> List.of(text.isEmpty() ? "-" : DisplayFormatter.plain(text))));
+                title, false, cell.andThen(text -> List.of(text.isEmpty() ? "-" : DisplayFormatter.plain(text))), null);
     }
 }

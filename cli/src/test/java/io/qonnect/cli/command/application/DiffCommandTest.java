@@ -20,7 +20,8 @@ class DiffCommandTest {
     void unchangedFileDiffersOnlyAfterTheClustersOfItsTenantChange() {
         Application file = new Application(Bookinfo.KEY, Bookinfo.spec().build());
         Application stored = allow(1, "fog-cost").restrictToClusters(file);
-        view.accept(new TopicRecord(Topics.APPLICATIONS, 0, 0, 0, "bookinfo/bookinfo", Json.bytes(stored.wish(2))));
+        view.accept(TopicRecord.withoutHeaders(
+                Topics.APPLICATIONS, 0, 0, 0, "bookinfo/bookinfo", Json.bytes(stored.wish(2))));
         assertThat(new DiffCommand().ofFile(view, file)).isEmpty();
 
         allow(3, "fog-energy");
@@ -38,8 +39,8 @@ class DiffCommandTest {
 
     private Tenant allow(long offset, String cluster) {
         Tenant tenant =
-                new Tenant("bookinfo", offset, false, List.of(cluster), List.of(), List.of(), Tenant.Quota.NONE);
-        view.accept(new TopicRecord(Topics.TENANTS, 0, offset, 0, "bookinfo", Json.bytes(tenant)));
+                Tenant.builder("bookinfo", offset).clusters(List.of(cluster)).build();
+        view.accept(TopicRecord.withoutHeaders(Topics.TENANTS, 0, offset, 0, "bookinfo", Json.bytes(tenant)));
         return tenant;
     }
 }

@@ -8,6 +8,7 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.fixture.Bookinfo;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
@@ -21,13 +22,14 @@ class RolloutCommandTest {
     @Test
     void failsForARefusedChangeUnlessALaterOneWaits() {
         String key = Bookinfo.KEY.toString();
-        view.accept(new TopicRecord(Topics.APPLICATIONS, 0, 0, 0, key, Json.bytes(Bookinfo.wish(7, Objective.cost))));
+        view.accept(TopicRecord.withoutHeaders(
+                Topics.APPLICATIONS, 0, 0, 0, key, Json.bytes(Bookinfo.wish(7, Objective.cost))));
         Wish inForce = Objects.requireNonNull(view.wishes().get(Bookinfo.KEY));
         assertThatCode(() -> RolloutCommand.requireNotRefused(view, inForce)).doesNotThrowAnyException();
 
-        DeadLetter letter =
-                new DeadLetter(Topics.SPECS, 0, 8, "TENANT_QUOTA", List.of("It exceeds the quota."), key, 1, "0", "");
-        view.accept(new TopicRecord(Topics.deadLetters(Topics.SPECS), 0, 0, 0, key, Json.bytes(letter)));
+        DeadLetter letter = TestRecords.deadLetter(
+                Topics.SPECS, 0, 8, "TENANT_QUOTA", List.of("It exceeds the quota."), key, 1, "0", "");
+        view.accept(TopicRecord.withoutHeaders(Topics.deadLetters(Topics.SPECS), 0, 0, 0, key, Json.bytes(letter)));
         assertThatThrownBy(() -> RolloutCommand.requireNotRefused(view, inForce))
                 .hasMessageContainingAll("generation 7 stays in force", "It exceeds the quota.");
         assertThatCode(() -> RolloutCommand.requireNotRefused(view, Bookinfo.wish(9, Objective.energy)))

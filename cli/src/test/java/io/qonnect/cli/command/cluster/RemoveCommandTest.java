@@ -51,11 +51,13 @@ class RemoveCommandTest {
     private static ClusterDrainStatus copies(boolean ready) {
         FederationView view = new FederationView();
         Decision barrier = Decision.barrier(new Stamp(5, 0), "t", "s", Instant.EPOCH, "lead-1");
-        view.accept(new TopicRecord(Topics.DECISIONS, 0, 0, 0, "", Json.bytes(barrier)));
-        view.accept(new TopicRecord(Topics.DECISIONS, 0, 1, 0, Bookinfo.KEY.toString(), Json.bytes(retired())));
+        view.accept(TopicRecord.withoutHeaders(Topics.DECISIONS, 0, 0, 0, "", Json.bytes(barrier)));
+        view.accept(
+                TopicRecord.withoutHeaders(Topics.DECISIONS, 0, 1, 0, Bookinfo.KEY.toString(), Json.bytes(retired())));
         if (ready) {
             var profile = PaperTestbed.profile(Tier.fog, PaperTestbed.Kind.cost);
-            view.accept(new TopicRecord(Topics.CLUSTER_PROFILES, 0, 0, 0, profile.cluster(), Json.bytes(profile)));
+            view.accept(TopicRecord.withoutHeaders(
+                    Topics.CLUSTER_PROFILES, 0, 0, 0, profile.cluster(), Json.bytes(profile)));
         }
         return ClusterDrainStatus.of(view, "fog-cost");
     }

@@ -78,12 +78,15 @@ class GetCommandTest {
     }
 
     private void put(String topic, String key, Object value) {
-        entries.add(new TopicRecord(topic, 0, entries.size(), 1_000, key, Json.bytes(value)));
+        entries.add(TopicRecord.withoutHeaders(topic, 0, entries.size(), 1_000, key, Json.bytes(value)));
     }
 
     private static ComponentReport report() {
-        return new ComponentReport(
-                Bookinfo.KEY.component("details"), new Stamp(5, 1), 1, CopyCondition.Available, true, 1, 1, null, null);
+        return ComponentReport.builder(Bookinfo.KEY.component("details"), new Stamp(5, 1), 1, CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .build();
     }
 
     private static Decision decision() {
@@ -107,7 +110,7 @@ class GetCommandTest {
     @Test
     void listsASourceThatReachesNothingWithItsReason() {
         LatestReadings readings = new LatestReadings();
-        readings.accept(new TopicRecord(
+        readings.accept(TopicRecord.withoutHeaders(
                 Topics.READINGS,
                 0,
                 0,

@@ -55,7 +55,7 @@ class ListingCommandTest {
         long generation = wish.generation() + 1000;
         Application labelled =
                 new Application(LEDGER, wish.wanted().orElseThrow().withLabels(Map.of("team", team)));
-        get.view.accept(new TopicRecord(
+        get.view.accept(TopicRecord.withoutHeaders(
                 Topics.APPLICATIONS, 0, generation, 0, LEDGER.toString(), Json.bytes(labelled.wish(generation))));
     }
 

@@ -26,13 +26,14 @@ class WhatIfCommandTest {
         assertThat(
                         question(
                                 "--lost a,cluster/b --drain c --cordoned d --add e --add f --like a --weights shop:carbon=2,pricing=1"))
-                .isEqualTo(new WhatIfQuestion(
-                        List.of("a", "b"),
-                        List.of("c"),
-                        List.of("d"),
-                        List.of(),
-                        List.of(new WhatIfQuestion.AddedCluster("e", "a"), new WhatIfQuestion.AddedCluster("f", "a")),
-                        List.of(new WhatIfQuestion.Weights("shop/shop", Map.of("carbon", 2.0, "cost", 1.0)))));
+                .isEqualTo(WhatIfQuestion.builder()
+                        .lost(List.of("a", "b"))
+                        .drained(List.of("c"))
+                        .cordoned(List.of("d"))
+                        .added(List.of(
+                                new WhatIfQuestion.AddedCluster("e", "a"), new WhatIfQuestion.AddedCluster("f", "a")))
+                        .weights(List.of(new WhatIfQuestion.Weights("shop/shop", Map.of("carbon", 2.0, "cost", 1.0))))
+                        .build());
     }
 
     @ParameterizedTest
@@ -73,8 +74,8 @@ class WhatIfCommandTest {
     @Test
     void printsTroublesFirstAndThenMovesAndSums() {
         WhatIfAnswer answer = new WhatIfAnswer(
-                List.of(new WhatIfAnswer.Move(SHOP, "web", "a", "b", "a is drained.")),
-                List.of(new WhatIfAnswer.Unplaced(SHOP, "cache", "c", "cache fits nowhere now.")),
+                List.of(new WhatIfAnswer.Move(SHOP, "web", "a", "b", "a is drained.", null)),
+                List.of(new WhatIfAnswer.Unplaced(SHOP, "cache", "c", "cache fits nowhere now.", null, List.of())),
                 List.of(new WhatIfAnswer.Blocked(SHOP, "db", "a", "its data is there")),
                 List.of(),
                 new EstimatedConsumption(Map.of("EUR", 2.0), 2000.0, null),
@@ -82,7 +83,8 @@ class WhatIfCommandTest {
                 new EstimatedConsumption(Map.of("EUR", 0.5), -500.0, null),
                 List.of("A remark."),
                 List.of(),
-                null);
+                null,
+                List.of());
 
         assertThat(WhatIfAnswerFormatter.text(answer, false)).isEqualTo("""
                 1 component would move. 1 component would find no place. 1 component would hold up the drain.
@@ -112,7 +114,7 @@ class WhatIfCommandTest {
     void countsManyMovesAndKeepsLinesShort() {
         List<WhatIfAnswer.Move> moves = IntStream.range(0, 30)
                 .mapToObj(i -> new WhatIfAnswer.Move(
-                        SHOP, "c" + i, "a", i < 21 ? "b" : "c", "A long \u001b reason. ".repeat(20)))
+                        SHOP, "c" + i, "a", i < 21 ? "b" : "c", "A long \u001b reason. ".repeat(20), null))
                 .toList();
         WhatIfAnswer answer = new WhatIfAnswer(
                 moves,
@@ -124,7 +126,8 @@ class WhatIfCommandTest {
                 EstimatedConsumption.NONE,
                 List.of(),
                 List.of(),
-                null);
+                null,
+                List.of());
 
         String text = WhatIfAnswerFormatter.text(answer, false);
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.Main;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
@@ -177,7 +178,7 @@ class KeysCommandTest {
     @Test
     void listsAKeyThatApplicationsNeedAndTheFederationLacks() {
         Keyring keys = Keyring.generate().rotated();
-        SealingStatus status = new SealingStatus(keys.newest(), keys.keyIds(), false, false);
+        SealingStatus status = TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, false);
 
         String text = ListKeysCommand.table(
                         status, Map.of("0123456789abcdef", new TreeSet<>(Set.of(new AppKey("shop", "shop")))))

@@ -24,7 +24,7 @@ class ApplicationNameTest {
     private long offset;
 
     private void take(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, 0, key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, 0, key, Json.bytes(value)));
     }
 
     ApplicationNameTest() {
@@ -35,7 +35,9 @@ class ApplicationNameTest {
         take(
                 Topics.APPLICATIONS,
                 "old/shop",
-                new Wish(AppKey.parse("old/shop"), offset, ApplicationSpecHasher.DELETED, true, null));
+                Wish.builder(AppKey.parse("old/shop"), offset, ApplicationSpecHasher.DELETED)
+                        .deleted(true)
+                        .build());
     }
 
     private static String text(ApplicationName.Target target) {

@@ -31,17 +31,12 @@ final class ClusterCloner {
                         .filter(copy -> copy.cluster().equals(template.name()))
                         .forEach(copy -> agent.addExisting(key.component(copy.component()), copy)));
         agent.vacate();
-        ClusterRegistration registration = new ClusterRegistration(
-                        name,
-                        declared.tier(),
-                        declared.region(),
-                        declared.gatewayAddress(),
-                        declared.labels(),
-                        declared.facts(),
-                        false,
-                        false,
-                        false,
-                        Map.of())
+        ClusterRegistration registration = ClusterRegistration.builder(name, declared.tier())
+                .region(declared.region())
+                .gatewayAddress(declared.gatewayAddress())
+                .labels(declared.labels())
+                .facts(declared.facts())
+                .build()
                 .with(declared.elastic())
                 .withSecrets(declared.secrets())
                 .withConnectivity(connectivity(name, declared, dryRunInput));

@@ -78,7 +78,9 @@ public record DryRunInput(
         if (inForce != null
                 && ChangeAdmission.isSameVersion(
                         inForce,
-                        new Wish(application, inForce.generation(), hash, false, wanted)
+                        Wish.builder(application, inForce.generation(), hash)
+                                .spec(wanted)
+                                .build()
                                 .published(inForce.author(), inForce.at())
                                 .ownedBy(inForce.owner()))) {
             return inForce;
@@ -86,7 +88,7 @@ public record DryRunInput(
         Decision decision = decisions.get(application);
         long newest =
                 Math.max(decision == null ? -1 : decision.generation(), inForce == null ? -1 : inForce.generation());
-        return new Wish(application, newest + 1, hash, false, wanted);
+        return Wish.builder(application, newest + 1, hash).spec(wanted).build();
     }
 
     /**

@@ -161,7 +161,7 @@ public final class DryRunLead {
             }
         });
         score.takeSheets(true).forEach(lead::read);
-        DryRunLoop dryRunLoop = new DryRunLoop(lead, score);
+        DryRunLoop dryRunLoop = new DryRunLoop(lead, score, decision -> {});
         dryRunLoop.decide();
         changed.clusters().values().forEach(score::onCluster);
         changed.wishes().forEach((key, wish) -> {

@@ -35,10 +35,6 @@ final class DryRunLoop {
     private long wakeAt;
     private int rounds;
 
-    DryRunLoop(SimulatedClockLead lead, ScoreSimulator score) {
-        this(lead, score, decision -> {});
-    }
-
     /** Creates a loop that passes each decision to a listener. */
     DryRunLoop(SimulatedClockLead lead, ScoreSimulator score, Consumer<Decision> listener) {
         this.listener = listener;

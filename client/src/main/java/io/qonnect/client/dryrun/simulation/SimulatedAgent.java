@@ -72,16 +72,7 @@ final class SimulatedAgent {
     }
 
     private static Heartbeat running(Heartbeat last) {
-        return new Heartbeat(
-                last.intervalMillis(),
-                last.apiServerReachable(),
-                false,
-                last.fenceMillis(),
-                last.missingKinds(),
-                last.takesLinks(),
-                last.version(),
-                null,
-                last.publicKey());
+        return last.withStopping(false).withUnansweredSince(null);
     }
 
     private static NetworkReport aged(NetworkReport report, Instant written, Instant now) {
@@ -134,16 +125,7 @@ final class SimulatedAgent {
         nodes.releaseAll();
         copies.clear();
         if (heartbeat != null) {
-            heartbeat = new Heartbeat(
-                    heartbeat.intervalMillis(),
-                    true,
-                    false,
-                    heartbeat.fenceMillis(),
-                    heartbeat.missingKinds(),
-                    heartbeat.takesLinks(),
-                    heartbeat.version(),
-                    null,
-                    heartbeat.publicKey());
+            heartbeat = running(heartbeat).withApiServerReachable(true);
         }
     }
 
@@ -200,9 +182,9 @@ final class SimulatedAgent {
             return finishTask(copy, last);
         }
         nodes.release(component);
-        return Optional.of(new ComponentReport(
-                        component, copy.stamp(), copy.generation(), CopyCondition.Gone, false, 0, 0, null, null)
-                .withData(data(copy, last)));
+        return Optional.of(ComponentReport.builder(component, copy.stamp(), copy.generation(), CopyCondition.Gone)
+                .data(data(copy, last))
+                .build());
     }
 
     private Optional<ComponentReport> run(ComponentKey component, Copy copy) {
@@ -218,17 +200,13 @@ final class SimulatedAgent {
                     withRunsEnded(copy, available(component, copy, last).withData(data(copy, last))));
         }
         return unscheduled.add(component) || !current
-                ? Optional.of(new ComponentReport(
-                                component,
-                                copy.stamp(),
-                                copy.generation(),
-                                CopyCondition.Progressing,
-                                false,
-                                0,
-                                copy.replicas(),
-                                "Unschedulable",
-                                "no node has room for one of its pods")
-                        .withData(data(copy, last)))
+                ? Optional.of(
+                        ComponentReport.builder(component, copy.stamp(), copy.generation(), CopyCondition.Progressing)
+                                .wantedReplicas(copy.replicas())
+                                .reason("Unschedulable")
+                                .message("no node has room for one of its pods")
+                                .data(data(copy, last))
+                                .build())
                 : Optional.empty();
     }
 
@@ -261,22 +239,18 @@ final class SimulatedAgent {
     }
 
     private static ComponentReport available(ComponentKey component, Copy copy, @Nullable ComponentReport last) {
-        ComponentReport report = new ComponentReport(
-                component,
-                copy.stamp(),
-                copy.generation(),
-                CopyCondition.Available,
-                true,
-                copy.replicas(),
-                copy.replicas(),
-                null,
-                null);
+        ComponentReport report = ComponentReport.builder(
+                        component, copy.stamp(), copy.generation(), CopyCondition.Available)
+                .podsScheduled(true)
+                .readyReplicas(copy.replicas())
+                .wantedReplicas(copy.replicas())
+                .build();
         if (last == null) {
             return report;
         }
         List<BatchJobStatus.Schedule> schedules = last.workOrNone().schedules().stream()
                 .map(s -> new BatchJobStatus.Schedule(
-                        s.name(), copy.suspended().contains(s.name()), s.lastRun(), s.created()))
+                        s.name(), copy.suspended().contains(s.name()), s.lastRun(), s.created(), false))
                 .toList();
         return (last.completed() ? report.complete() : report)
                 .withCondition(CopyCondition.Available, last.idle())

@@ -85,7 +85,7 @@ final class SimulatedClockLead {
         // assume that clusters which are already silent were lost one by one, or that an operator will confirm their
         // loss
         awaitLoss(Set.of());
-        feed(new LeadInput.ResumeRequested(null, null));
+        feed(new LeadInput.ResumeRequested(null, null, null));
         awaitLoss(dryRunInput.lost());
         startNanos = nanos;
         readDecisions();
@@ -94,7 +94,7 @@ final class SimulatedClockLead {
         massFailure = effects.stream()
                 .anyMatch(effect -> effect instanceof LeadEffect.EmitEvent emit
                         && emit.event().reason().equals(LivenessChange.Kind.MassFailure.name()));
-        feed(new LeadInput.ResumeRequested(null, null));
+        feed(new LeadInput.ResumeRequested(null, null, null));
         effects.clear();
     }
 
@@ -127,11 +127,11 @@ final class SimulatedClockLead {
     private void readDecisions() {
         long epoch = dryRunInput.epoch() + 1;
         String term = "earlier";
-        feed(new LeadInput.DecisionRead(
+        feed(LeadInput.DecisionRead.of(
                 0, Decision.barrier(new Stamp(epoch, 0), term, dryRunInput.systemId(), start, NAME)));
         dryRunInput.decisions().forEach((key, decision) -> {
             long next = core.decisionLog().nextOffset();
-            feed(new LeadInput.DecisionRead(
+            feed(LeadInput.DecisionRead.of(
                     next, withLastingTraffic(decision).refreshed(new Stamp(epoch, next), term, decision.at(), NAME)));
             decision.copies()
                     .forEach(copy -> agent(copy.cluster())
@@ -154,7 +154,11 @@ final class SimulatedClockLead {
                     decision.rollout() == null ? null : decision.rollout().baseline();
             Wish wish = inForce.get(key);
             if (generation != null && wish != null && !wish.deleted()) {
-                feed(new LeadInput.BaselineRead(key, new Wish(key, generation, wish.hash(), false, wish.spec())));
+                feed(new LeadInput.BaselineRead(
+                        key,
+                        Wish.builder(key, generation, wish.hash())
+                                .spec(wish.spec())
+                                .build()));
             }
         });
     }
@@ -230,20 +234,20 @@ final class SimulatedClockLead {
     }
 
     void report(String cluster, List<Report> reports) {
-        reports.forEach(report -> feed(new LeadInput.ReportRead(cluster, report)));
+        reports.forEach(report -> feed(LeadInput.ReportRead.fresh(cluster, report)));
     }
 
     /**
      * Passes an input to {@link LeadCore} and answers in place of Kafka. Decisions and baselines are read back at once, and requests to read a cluster's reports complete at once.
      */
     void feed(LeadInput input) {
-        List<LeadEffect> own = core.handle(new InputArrival(nanos, start.plus(elapsed())), input);
+        List<LeadEffect> own = core.handle(InputArrival.untraced(nanos, start.plus(elapsed())), input);
         effects.addAll(own);
         for (LeadEffect effect : own) {
             if (effect instanceof LeadEffect.Append append) {
                 long offset = core.decisionLog().nextOffset();
                 feed(new LeadInput.AppendAcked(append.decision().stamp(), offset));
-                feed(new LeadInput.DecisionRead(offset, append.decision()));
+                feed(LeadInput.DecisionRead.of(offset, append.decision()));
             } else if (effect instanceof LeadEffect.WriteBaseline write) {
                 feed(new LeadInput.BaselineRead(write.application(), write.baseline()));
             } else if (effect instanceof LeadEffect.ReadReports read) {

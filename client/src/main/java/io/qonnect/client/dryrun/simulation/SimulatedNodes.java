@@ -138,7 +138,10 @@ final class SimulatedNodes {
                 .filter(pod::fitsIn)
                 .findFirst()
                 .orElse(largest);
-        return new NodeReport("added/" + nodes.size(), true, true, true, size, Resources.ZERO, Map.of(), Map.of());
+        return NodeReport.builder("added/" + nodes.size())
+                .allocatable(size)
+                .requested(Resources.ZERO)
+                .build();
     }
 
     private static Resources free(NodeReport node) {

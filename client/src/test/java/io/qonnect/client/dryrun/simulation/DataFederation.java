@@ -25,6 +25,7 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.PaperTestbed;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.Json;
@@ -40,6 +41,7 @@ import io.qonnect.planner.lead.LeadFixture;
 import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
+import io.qonnect.qos.sheet.ScoringTimeContext;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,8 +88,9 @@ public final class DataFederation {
 
     /** Publishes db to clusters with the given storage; null = their agents cannot move data. */
     public DataFederation(String settings, @Nullable DataSupport storage) {
-        Heartbeat heartbeat = new Heartbeat(1000, true, false);
-        ServedApi kinds = new ServedApi("v1.33.0", Map.of("v1", List.of("Secret"), "apps/v1", List.of("StatefulSet")));
+        Heartbeat heartbeat = Heartbeat.builder(1000).build();
+        ServedApi kinds =
+                TestRecords.servedApi("v1.33.0", Map.of("v1", List.of("Secret"), "apps/v1", List.of("StatefulSet")));
         ServedApi api = storage == null ? kinds : kinds.withData(storage);
         for (ClusterProfile profile : profiles) {
             String name = profile.cluster();
@@ -102,15 +105,10 @@ public final class DataFederation {
                     Report.of(
                             "agent",
                             offset,
-                            new NodeReport(
-                                    "n",
-                                    true,
-                                    true,
-                                    true,
-                                    profile.capacity().allocatable(),
-                                    Resources.ZERO,
-                                    Map.of(),
-                                    Map.of())));
+                            NodeReport.builder("n")
+                                    .allocatable(profile.capacity().allocatable())
+                                    .requested(Resources.ZERO)
+                                    .build()));
             put(Topics.reports(name), Report.API_KEY, Report.of("agent", offset, heartbeat, api));
         }
         publish(spec(settings, "")).run(15);
@@ -151,8 +149,17 @@ public final class DataFederation {
 
     public DataFederation publish(ApplicationSpec spec) {
         accept(new Application(APP, spec).wish(++generation));
-        ScoreSheet sheet =
-                Scorer.score(new ScoreRequest(APP, generation, spec, profiles, generation, Map.of(), Map.of()));
+        ScoreSheet sheet = Scorer.score(new ScoreRequest(
+                APP,
+                generation,
+                spec,
+                profiles,
+                generation,
+                Map.of(),
+                Map.of(),
+                ScoringTimeContext.at(Instant.EPOCH),
+                Map.of(),
+                Map.of()));
         put(Topics.SCORE_SHEETS, APP.toString(), sheet);
         lead.give(new LeadInput.SheetRead(sheet));
         lead.drain();
@@ -160,7 +167,10 @@ public final class DataFederation {
     }
 
     public DataFederation delete(boolean orphan) {
-        accept(new Wish(APP, ++generation, "deleted", true, null, orphan));
+        accept(Wish.builder(APP, ++generation, "deleted")
+                .deleted(true)
+                .orphan(orphan)
+                .build());
         lead.drain();
         return this;
     }
@@ -182,7 +192,7 @@ public final class DataFederation {
         lead.log.add(new DecisionBuilder()
                 .from(last)
                 .seq(last.seq() + 1)
-                .pending(List.of(new PendingComponent(
+                .pending(List.of(PendingComponent.of(
                         "db",
                         Map.of(PendingComponent.DATA_QUEUED, 1),
                         "db waits, because fog-energy sends other data first")))
@@ -221,7 +231,7 @@ public final class DataFederation {
     }
 
     public DataFederation resume() {
-        lead.give(new LeadInput.ResumeRequested(APP, decision().stamp()));
+        lead.give(new LeadInput.ResumeRequested(APP, decision().stamp(), null));
         lead.drain();
         return this;
     }
@@ -238,7 +248,7 @@ public final class DataFederation {
         online.forEach(cluster -> put(
                 Topics.reports(cluster),
                 Report.HEARTBEAT_KEY,
-                Report.of("agent", offset, new Heartbeat(1000, true, false))));
+                Report.of("agent", offset, Heartbeat.builder(1000).build())));
         return this;
     }
 
@@ -299,16 +309,12 @@ public final class DataFederation {
 
     private void report(Copy copy, @Nullable DataReport data) {
         int pods = copy.state().runs() ? 1 : 0;
-        ComponentReport report = new ComponentReport(
-                DB,
-                copy.stamp(),
-                copy.generation(),
-                pods > 0 ? CopyCondition.Available : CopyCondition.Gone,
-                true,
-                pods,
-                pods,
-                null,
-                null);
+        ComponentReport report = ComponentReport.builder(
+                        DB, copy.stamp(), copy.generation(), pods > 0 ? CopyCondition.Available : CopyCondition.Gone)
+                .podsScheduled(true)
+                .readyReplicas(pods)
+                .wantedReplicas(pods)
+                .build();
         report = report.withWork(pods > 0 ? work : BatchJobStatus.NONE);
         if (data != null && data.state() != DataState.None) {
             report = report.withData(new DataReport(
@@ -326,7 +332,7 @@ public final class DataFederation {
     /** Returns the view, with all that the lead has written so far. */
     public FederationView view() {
         for (; decisionsRead < lead.log.size(); decisionsRead++) {
-            view.accept(new TopicRecord(
+            view.accept(TopicRecord.withoutHeaders(
                     Topics.DECISIONS,
                     0,
                     decisionsRead,
@@ -371,6 +377,6 @@ public final class DataFederation {
     }
 
     private void put(String topic, String key, Object value) {
-        view.accept(new TopicRecord(topic, 0, offset++, now().toEpochMilli(), key, Json.bytes(value)));
+        view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, now().toEpochMilli(), key, Json.bytes(value)));
     }
 }

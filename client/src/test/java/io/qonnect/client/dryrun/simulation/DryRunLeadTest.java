@@ -91,25 +91,29 @@ class DryRunLeadTest {
     private static List<Report> node(ClusterProfile profile) {
         Resources node = profile.capacity().allocatable();
         return List.of(
-                Report.of("a", 1, new NodeReport("n", true, true, true, node, Resources.ZERO, Map.of(), Map.of())),
-                Report.of("a", 2, new Heartbeat(250, true, false, null)));
+                Report.of(
+                        "a",
+                        1,
+                        NodeReport.builder("n")
+                                .allocatable(node)
+                                .requested(Resources.ZERO)
+                                .build()),
+                Report.of("a", 2, Heartbeat.builder(250).build()));
     }
 
     private static ClusterProfile silent(ClusterProfile p) {
-        return new ClusterProfile(
-                p.cluster(),
-                true,
-                p.tier(),
-                p.region(),
-                null,
-                p.labels(),
-                false,
-                false,
-                "silent for 60 s",
-                p.facts(),
-                p.capacity(),
-                p.incarnation(),
-                p.sequence());
+        return ClusterProfile.builder(p.cluster())
+                .registered(true)
+                .tier(p.tier())
+                .region(p.region())
+                .labels(p.labels())
+                .ready(false)
+                .notReadyReason("silent for 60 s")
+                .facts(p.facts())
+                .capacity(p.capacity())
+                .incarnation(p.incarnation())
+                .sequence(p.sequence())
+                .build();
     }
 
     private static List<String> places(Decision decision) {

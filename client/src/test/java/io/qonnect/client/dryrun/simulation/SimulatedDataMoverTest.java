@@ -154,7 +154,7 @@ class SimulatedDataMoverTest {
     void allowsAMoveByHand() {
         DryRunResult outlook = moveByHand("");
 
-        assertThat(outlook.places()).containsExactly(new DryRunResult.Place("db", HOME, "fog-cost"));
+        assertThat(outlook.places()).containsExactly(new DryRunResult.Place("db", HOME, "fog-cost", null, null));
         assertThat(outlook.explanation().components().get(0).why())
                 .contains("db takes its data along (206 MiB, predicted pause 20 s).");
     }

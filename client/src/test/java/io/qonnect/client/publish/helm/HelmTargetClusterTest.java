@@ -10,6 +10,7 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
@@ -62,8 +63,8 @@ class HelmTargetClusterTest {
 
     @Test
     void hasOldestVersionAndCommonKindsAndSaysSo() {
-        join("a", Tier.cloud, new ServedApi("v1.30.2-gke.100", WITH_ROUTES));
-        join("b", Tier.edge, new ServedApi("v1.9.11+k3s1", PLAIN));
+        join("a", Tier.cloud, TestRecords.servedApi("v1.30.2-gke.100", WITH_ROUTES));
+        join("b", Tier.edge, TestRecords.servedApi("v1.9.11+k3s1", PLAIN));
         HelmTargetCluster target = HelmTargetCluster.of(view, List.of(), List.of());
 
         assertThat(text(target)).contains("version: v1.9.11", "budgets: true", "routes: false");
@@ -75,8 +76,8 @@ class HelmTargetClusterTest {
 
     @Test
     void countsOnlyMembersOfTheTiers() {
-        join("a", Tier.cloud, new ServedApi("v1.30.2", WITH_ROUTES));
-        join("b", Tier.edge, new ServedApi("v1.29.0", PLAIN));
+        join("a", Tier.cloud, TestRecords.servedApi("v1.30.2", WITH_ROUTES));
+        join("b", Tier.edge, TestRecords.servedApi("v1.29.0", PLAIN));
         HelmTargetCluster target = HelmTargetCluster.of(view, List.of("cloud"), List.of());
 
         assertThat(HelmTargetCluster.of(view, List.of(), List.of("a"))).isEqualTo(target);
@@ -96,7 +97,7 @@ class HelmTargetClusterTest {
 
     @Test
     void letsFlagsOverrideMembers() {
-        join("a", Tier.cloud, new ServedApi("v1.30.2", WITH_ROUTES));
+        join("a", Tier.cloud, TestRecords.servedApi("v1.30.2", WITH_ROUTES));
         HelmTargetCluster members = HelmTargetCluster.of(view, List.of(), List.of());
 
         assertThat(text(members.overriddenBy("1.28.3", List.of()))).contains("version: v1.28.3", "routes: true");
@@ -111,14 +112,14 @@ class HelmTargetClusterTest {
         for (int i = 0; i < 3_000; i++) {
             kinds.put("service" + i + ".provider.example.org/v1beta1", List.of("Instance"));
         }
-        join("a", Tier.cloud, new ServedApi("latest", kinds));
+        join("a", Tier.cloud, TestRecords.servedApi("latest", kinds));
 
         assertThat(text(HelmTargetCluster.of(view, List.of(), List.of()))).contains("routes: true", "camel: false");
     }
 
     @Test
     void namesVersionThatChartRefuses() {
-        join("a", Tier.cloud, new ServedApi("v1.8.0", PLAIN));
+        join("a", Tier.cloud, TestRecords.servedApi("v1.8.0", PLAIN));
 
         assertThatThrownBy(() -> render(HelmTargetCluster.of(view, List.of(), List.of())))
                 .hasMessageContaining("for Kubernetes v1.8.0 (see --kube-version");
@@ -137,13 +138,13 @@ class HelmTargetClusterTest {
 
     private void register(String name, Tier tier) {
         byte[] value = Json.bytes(ClusterRegistration.open(name, tier, null, null, Map.of(), Map.of()));
-        view.accept(new TopicRecord(Topics.CLUSTERS, 0, 0, 0, name, value));
+        view.accept(TopicRecord.withoutHeaders(Topics.CLUSTERS, 0, 0, 0, name, value));
     }
 
     private void join(String name, Tier tier, ServedApi api) {
         register(name, tier);
-        byte[] value = Json.bytes(Report.of("i", 1, new Heartbeat(1_000, true, false), api));
-        view.accept(new TopicRecord(Topics.reports(name), 0, 0, 0, Report.API_KEY, value));
+        byte[] value = Json.bytes(Report.of("i", 1, Heartbeat.builder(1_000).build(), api));
+        view.accept(TopicRecord.withoutHeaders(Topics.reports(name), 0, 0, 0, Report.API_KEY, value));
     }
 
     private RenderedManifests render(HelmTargetCluster target) {

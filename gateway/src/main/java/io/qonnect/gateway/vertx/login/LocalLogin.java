@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * and are impossible if no token is configured.
  */
 final class LocalLogin implements Login {
-    private static final User ANONYMOUS = new User("anonymous", Rights.VIEW_ALL, null);
+    private static final User ANONYMOUS = new User("anonymous", Rights.VIEW_ALL, null, null);
 
     private final @Nullable String token;
     private final User owner;
@@ -39,7 +39,7 @@ final class LocalLogin implements Login {
      * @param owner the author of the changes that are made with the token
      */
     static LocalLogin withToken(String token, String owner) {
-        return new LocalLogin(token, new User(owner, Rights.ALL, null));
+        return new LocalLogin(token, new User(owner, Rights.ALL, null, null));
     }
 
     @Override

@@ -8,8 +8,8 @@ import io.qonnect.cli.remote.GatewayReply;
 import io.qonnect.cli.remote.LoginStore;
 import io.qonnect.cli.remote.SavedLogin;
 import io.qonnect.gateway.api.ApiError;
+import io.qonnect.gateway.fixture.TestLimits;
 import io.qonnect.gateway.fixture.UserMachine;
-import io.qonnect.gateway.vertx.GatewayLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class CommandLineLoginTest extends OidcFixture {
     }
 
     private void restart() throws IOException {
-        port = gateway(0, new GatewayLimits(1_000, 1, 1));
+        port = gateway(0, TestLimits.limits(1_000, 1, 1));
         http = new GatewayHttpClient(GatewayAddress.parse("http://127.0.0.1:" + port, "URL"), null, Map.of());
     }
 

@@ -9,6 +9,7 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.gateway.fixture.UserMachine;
 import io.qonnect.gateway.vertx.GatewayLimits;
 import io.qonnect.gateway.vertx.TrustedProxies;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
@@ -225,10 +226,10 @@ class CommandTransportTest extends LoginFixture {
     @Test
     void sealsSecretsBeforeTheyLeaveTheMachine() throws Exception {
         Keyring keys = Keyring.generate();
-        byte[] status = Json.bytes(new SealingStatus(keys.newest(), keys.keyIds(), false, false));
+        byte[] status = Json.bytes(TestRecords.sealingStatus(keys.newest(), keys.keyIds(), false, false));
         models.present()
-                .accept(List.of(
-                        new TopicRecord(Topics.KEYS, 0, 0, now().toEpochMilli(), SealingStatus.KEY, status, null)));
+                .accept(List.of(new TopicRecord(
+                        Topics.KEYS, 0, 0, now().toEpochMilli(), SealingStatus.KEY, status, null, false)));
         String secret = file(
                 "secret.yaml", "{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: hunter2}}");
         machine.run("publish", "-f", secret, "--name", "retail/shop").is(0);

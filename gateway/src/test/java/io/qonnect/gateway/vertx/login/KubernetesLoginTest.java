@@ -3,6 +3,7 @@ package io.qonnect.gateway.vertx.login;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.qonnect.gateway.fixture.TestLimits;
 import io.qonnect.gateway.vertx.GatewayLimits;
 import io.qonnect.gateway.vertx.TrustedProxies;
 import io.vertx.core.json.JsonArray;
@@ -137,7 +138,7 @@ class KubernetesLoginTest extends LoginFixture {
 
     @Test
     void limitsUnknownTokensBeforeTheirReviewAndStillServesKnownUsers() throws IOException {
-        int port = gateway(0, new GatewayLimits(1, 1, 1));
+        int port = gateway(0, TestLimits.limits(1, 1, 1));
         assertThat(status(port, "valid", "192.0.2.1")).isEqualTo(200);
 
         long admitted = sendWrongTokensUntilLimited(port, i -> "192.0.2." + i);

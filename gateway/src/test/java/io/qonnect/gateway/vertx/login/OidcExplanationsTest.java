@@ -2,7 +2,7 @@ package io.qonnect.gateway.vertx.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.gateway.fixture.TestLimits;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,7 +20,7 @@ class OidcExplanationsTest extends OidcFixture {
     private final CapturedLoginLog log = new CapturedLoginLog();
 
     private int gateway() throws IOException {
-        return gateway(0, new GatewayLimits(1_000, 1, 1));
+        return gateway(0, TestLimits.limits(1_000, 1, 1));
     }
 
     private JsonObject session(int port) {

@@ -1,6 +1,6 @@
 package io.qonnect.gateway.vertx.login;
 
-import io.qonnect.gateway.vertx.GatewayLimits;
+import io.qonnect.gateway.fixture.TestLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,7 +38,7 @@ public final class ShortLogins extends OidcFixture implements AutoCloseable {
 
     /** Starts a gateway of an empty federation, whose clock only {@link #refuseRenewal} moves. */
     public void startGateway(int port) throws IOException {
-        gateway(port, new GatewayLimits(1_000, 10, 10));
+        gateway(port, TestLimits.limits(1_000, 10, 10));
     }
 
     /** Logs in as a member of one group, and returns the path of the callback. */

@@ -236,7 +236,9 @@ public final class DecisionDraft {
         data.keptIn(slot.component(), cluster)
                 .ifPresent(
                         left -> reasons.add("It finds the data there that it left, in its claims: " + left.claims()));
-        ClusterChoice next = new ClusterChoice(slot.component(), cluster, target(slot), total, reasons).forSlot(slot);
+        ClusterChoice next = new ClusterChoice(
+                        slot.component(), cluster, target(slot), total, reasons, null, false, null)
+                .forSlot(slot);
         choices.put(slot, before != null && before.cluster().equals(cluster) ? next.withDone(before.done()) : next);
         CopyDraft there = copy(slot.component(), cluster);
         if (there != null) {
@@ -316,7 +318,7 @@ public final class DecisionDraft {
     }
 
     public void markPending(Slot slot, String code, String message) {
-        markPending(new PendingComponent(slot, Map.of(code, 1), message));
+        markPending(PendingComponent.of(slot, Map.of(code, 1), message));
     }
 
     public void clearPending(Slot slot) {

@@ -138,6 +138,7 @@ public final class ObjectOwnershipTracker {
                         entry.cluster(),
                         entry.all().stream().filter(ObjectIds::isClaim).toList(),
                         List.of(),
+                        List.of(),
                         false))
                 .filter(entry -> !entry.all().isEmpty());
         return Stream.concat(ofCopies, leftBehind)

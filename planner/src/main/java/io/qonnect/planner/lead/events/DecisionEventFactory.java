@@ -115,7 +115,8 @@ public final class DecisionEventFactory {
                     null,
                     null,
                     text,
-                    now.author()));
+                    now.author(),
+                    null));
         } else if (before != null && now == null && !next.deleted()) {
             events.add(event(
                     next.at(), Severity.Normal, EventReasons.UNPAUSED, key, null, null, key + " is no longer paused."));
@@ -279,7 +280,7 @@ public final class DecisionEventFactory {
             @Nullable String component,
             @Nullable String cluster,
             String message) {
-        return new Event(
+        return Event.of(
                 at,
                 severity,
                 reason,
@@ -310,7 +311,8 @@ public final class DecisionEventFactory {
                 null,
                 null,
                 what + AuthorNameSanitizer.by(author) + ".",
-                author));
+                author,
+                null));
     }
 
     private static boolean isNews(PendingComponent now, @Nullable PendingComponent before) {

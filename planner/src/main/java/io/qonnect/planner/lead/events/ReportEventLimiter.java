@@ -53,7 +53,7 @@ public final class ReportEventLimiter {
         return Optional.of(
                 clusters.size() < CLUSTERS
                         ? event
-                        : new Event(
+                        : Event.of(
                                 event.at(),
                                 event.severity(),
                                 event.reason(),

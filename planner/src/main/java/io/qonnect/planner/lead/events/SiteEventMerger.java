@@ -50,7 +50,7 @@ final class SiteEventMerger {
         Event first = group.get(0);
         String sites = ClusterNameList.of(
                 group.stream().map(event -> String.valueOf(event.cluster())).toList());
-        return new Event(
+        return Event.of(
                 first.at(),
                 first.severity(),
                 first.reason(),

@@ -104,7 +104,7 @@ final class ScoreProcessor extends ContextualProcessor<byte[], byte[], byte[], b
         } catch (UnreadableRecordException e) {
             String message = "The record in " + record.place() + " is passed over: " + e.getMessage();
             return List.of(
-                    new StreamEffect.EmitEvent(Severity.Warning, EventReasons.RECORD_UNREADABLE, null, null, message));
+                    StreamEffect.EmitEvent.of(Severity.Warning, EventReasons.RECORD_UNREADABLE, null, null, message));
         }
     }
 

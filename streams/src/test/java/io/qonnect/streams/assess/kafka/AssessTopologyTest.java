@@ -17,7 +17,6 @@ import io.qonnect.streams.assess.RegisteredClusters;
 import io.qonnect.streams.kafka.Driver;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
@@ -125,20 +124,18 @@ class AssessTopologyTest {
         driver.pass(TICK); // let the task write its startup records
         driver.pipe(Topics.CLUSTERS, "fog-1", "{\"name\":\"fog-1\",\"tier\":\"fog\"}".getBytes(UTF_8));
         beat(1);
-        NodeReport node = new NodeReport(
-                "n1",
-                true,
-                true,
-                true,
-                new Resources(6000, 8L << 30, 4L << 30, 110),
-                Resources.ZERO,
-                Map.of(),
-                Map.of());
+        NodeReport node = NodeReport.builder("n1")
+                .allocatable(new Resources(6000, 8L << 30, 4L << 30, 110))
+                .requested(Resources.ZERO)
+                .build();
         driver.pipe(REPORTS, "node/n1", Report.of("i", 2, node));
     }
 
     private void beat(long sequence) {
-        driver.pipe(REPORTS, "heartbeat", Report.of("i", sequence, new Heartbeat(250, true, false)));
+        driver.pipe(
+                REPORTS,
+                "heartbeat",
+                Report.of("i", sequence, Heartbeat.builder(250).build()));
     }
 
     private void pass(Duration time) {

@@ -3,6 +3,7 @@ package io.qonnect.streams.intake.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.connections.KeyringFile;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
@@ -12,6 +13,7 @@ import io.qonnect.kb.record.DeadLetter;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.intake.IntakeCore;
+import io.qonnect.streams.intake.SealingSetup;
 import io.qonnect.streams.kafka.Driver;
 import io.qonnect.streams.kafka.PollTimeoutPolicy;
 import java.time.Duration;
@@ -184,7 +186,7 @@ class IntakeTopologyTest {
                 topology,
                 "streams-1",
                 () -> CompletableFuture.completedFuture(1L),
-                IntakeCore::new,
+                () -> new IntakeCore(KeptVersions.NONE, SealingSetup.OFF),
                 () -> new KeyringFile.Content(Optional.empty(), Optional.empty()),
                 new PollTimeoutPolicy(Duration.ofMillis(100), System::nanoTime));
         return new Driver(topology);

@@ -82,7 +82,9 @@ class VersionsTopicReaderTest {
     private void write(AppKey application, int slot, @Nullable Long generation) {
         byte[] value = generation == null
                 ? null
-                : Json.bytes(new Wish(application, generation, ApplicationSpecHasher.DELETED, true, null));
+                : Json.bytes(Wish.builder(application, generation, ApplicationSpecHasher.DELETED)
+                        .deleted(true)
+                        .build());
         log.put(
                 end,
                 new ConsumerRecord<>(

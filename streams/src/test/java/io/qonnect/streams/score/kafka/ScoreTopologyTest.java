@@ -10,10 +10,10 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.placement.Placement;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.RescoreRequest;
 import io.qonnect.kb.score.ScoreSheet;
@@ -165,20 +165,20 @@ class ScoreTopologyTest {
     }
 
     private static ClusterProfile notReady(ClusterProfile p) {
-        return new ClusterProfile(
-                p.cluster(),
-                p.registered(),
-                p.tier(),
-                p.region(),
-                p.gatewayAddress(),
-                p.labels(),
-                p.cordoned(),
-                false,
-                "no heartbeat for 10 s.",
-                p.facts(),
-                p.capacity(),
-                p.incarnation(),
-                p.sequence());
+        return ClusterProfile.builder(p.cluster())
+                .registered(p.registered())
+                .tier(p.tier())
+                .region(p.region())
+                .gatewayAddress(p.gatewayAddress())
+                .labels(p.labels())
+                .cordoned(p.cordoned())
+                .ready(false)
+                .notReadyReason("no heartbeat for 10 s.")
+                .facts(p.facts())
+                .capacity(p.capacity())
+                .incarnation(p.incarnation())
+                .sequence(p.sequence())
+                .build();
     }
 
     private static Driver driver() {
@@ -194,11 +194,11 @@ class ScoreTopologyTest {
         Stamp stamp = new Stamp(1, 1);
         for (String cluster : List.of("fog-energy", "fog-cost")) {
             ComponentKey reviews = Bookinfo.KEY.component("reviews");
-            var copy = new Placement.PlacedCopy(cluster, CopyState.Serving, stamp, 7, 1, "test");
+            var copy = TestRecords.placedCopy(cluster, CopyState.Serving, stamp, 7, 1, "test");
             driver.pipe(
                     Topics.PLACEMENTS,
                     reviews.toString(),
-                    new Placement(reviews, stamp, 7, false, List.of(copy), null, Instant.EPOCH));
+                    TestRecords.placement(reviews, stamp, 7, false, List.of(copy), null, Instant.EPOCH));
         }
         driver.pass(Duration.ofMinutes(5));
         List<HistoryRecord> history = driver.values(Topics.HISTORY, HistoryRecord.class);

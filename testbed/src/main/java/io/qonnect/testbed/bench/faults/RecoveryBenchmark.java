@@ -187,7 +187,7 @@ public final class RecoveryBenchmark {
         }
         for (String cluster : target.kubeconfigs().keySet()) {
             SmallAppWorkload marker =
-                    SmallAppWorkload.fresh(1).within(new ClusterAffinity(List.of(cluster), Map.of(), List.of()));
+                    SmallAppWorkload.fresh(1).within(ClusterAffinity.of(List.of(cluster), Map.of(), List.of()));
             try (ApplicationLoadGenerator load = new ApplicationLoadGenerator(target, marker, line -> {})) {
                 load.publish(0, 1, 1);
                 if (!load.awaitCreated()) {

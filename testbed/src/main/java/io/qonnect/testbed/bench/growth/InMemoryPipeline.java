@@ -1,5 +1,6 @@
 package io.qonnect.testbed.bench.growth;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -21,6 +22,7 @@ import io.qonnect.streams.assess.ReadingValidator;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.intake.IntakeCore;
+import io.qonnect.streams.intake.SealingSetup;
 import io.qonnect.streams.score.ScoreTask;
 import io.qonnect.testbed.bench.growth.StageCpuMeter.Core;
 import io.qonnect.testbed.simulation.controlplane.ModelledLead;
@@ -42,14 +44,14 @@ import java.util.function.Supplier;
  */
 final class InMemoryPipeline {
     private final StageCpuMeter meter;
-    private final IntakeCore intake = new IntakeCore();
+    private final IntakeCore intake = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
     private final AssessCore assess = new AssessCore(AssessSettings.defaults());
     private final ReadingValidator readingValidator = new ReadingValidator();
     private final ScoreTask score = new ScoreTask();
     private final Map<String, ModelledAgent> agents = new TreeMap<>();
     private Instant now = Instant.now();
     private final ModelledLead lead = new ModelledLead(
-            LeadCoreSettings.defaults("qonnect", "lead-1"), () -> new InputArrival(0, now), effect -> {});
+            LeadCoreSettings.defaults("qonnect", "lead-1"), () -> InputArrival.untraced(0, now), effect -> {});
     private long offset;
 
     InMemoryPipeline(List<ClusterProfile> clusters, StageCpuMeter meter) {
@@ -102,7 +104,7 @@ final class InMemoryPipeline {
     private void report(String cluster, Report report) {
         byte[] value = Json.bytes(report);
         run(Core.assess, () -> assess.report(cluster, incoming(Topics.reports(cluster), key(report), value), 0));
-        toLead(() -> new LeadInput.ReportRead(cluster, parse(value, Report.class)));
+        toLead(() -> LeadInput.ReportRead.fresh(cluster, parse(value, Report.class)));
     }
 
     private static String key(Report report) {
@@ -176,7 +178,7 @@ final class InMemoryPipeline {
     }
 
     private IncomingRecord incoming(String topic, String key, byte[] value) {
-        return new IncomingRecord(topic, 0, offset++, key.getBytes(StandardCharsets.UTF_8), value);
+        return IncomingRecord.withoutHeaders(topic, 0, offset++, key.getBytes(StandardCharsets.UTF_8), value);
     }
 
     private static <T> T parse(byte[] json, Class<T> type) {

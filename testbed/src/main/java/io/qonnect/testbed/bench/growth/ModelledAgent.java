@@ -25,7 +25,8 @@ final class ModelledAgent {
     }
 
     Report heartbeat() {
-        return Report.of("model", ++sequence, new Heartbeat(1_000, true, false, null, null, true, null));
+        return Report.of(
+                "model", ++sequence, Heartbeat.builder(1_000).takesLinks(true).build());
     }
 
     Report node(Instant now) {
@@ -37,16 +38,12 @@ final class ModelledAgent {
         boolean runs = copy.state().runs();
         int pods = runs ? copy.replicas() : 0;
         requested = runs ? requested.plus(copy.request()) : requested.minus(copy.request());
-        ComponentReport report = new ComponentReport(
-                component,
-                copy.stamp(),
-                copy.generation(),
-                runs ? CopyCondition.Available : CopyCondition.Gone,
-                runs,
-                pods,
-                pods,
-                null,
-                null);
+        ComponentReport report = ComponentReport.builder(
+                        component, copy.stamp(), copy.generation(), runs ? CopyCondition.Available : CopyCondition.Gone)
+                .podsScheduled(runs)
+                .readyReplicas(pods)
+                .wantedReplicas(pods)
+                .build();
         return List.of(Report.of("model", ++sequence, report), node(now));
     }
 }

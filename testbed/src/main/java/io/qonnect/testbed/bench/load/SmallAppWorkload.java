@@ -26,13 +26,9 @@ public record SmallAppWorkload(String prefix, int components, ClusterAffinity af
     private static final List<Tier> TIERS = List.of(Tier.cloud, Tier.fog, Tier.edge);
     private static final List<Objective> WISHES = List.of(Objective.energy, Objective.cost, Objective.performance);
 
-    public SmallAppWorkload(String prefix, int components, ClusterAffinity affinity) {
-        this(prefix, components, affinity, false);
-    }
-
     /** Creates a workload with an unused namespace. */
     public static SmallAppWorkload fresh(int components) {
-        return new SmallAppWorkload(Workload.freshPrefix(), components, ClusterAffinity.ANY);
+        return new SmallAppWorkload(Workload.freshPrefix(), components, ClusterAffinity.ANY, false);
     }
 
     /** Returns the same applications with another cluster affinity. */

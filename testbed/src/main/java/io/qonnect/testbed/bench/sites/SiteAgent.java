@@ -85,7 +85,10 @@ final class SiteAgent {
     void sendHeartbeat(Duration interval) {
         reports.accept(
                 Report.HEARTBEAT_KEY,
-                Report.of(name, ++sequence, new Heartbeat(interval.toMillis(), true, false, null, null, true, null)));
+                Report.of(
+                        name,
+                        ++sequence,
+                        Heartbeat.builder(interval.toMillis()).takesLinks(true).build()));
     }
 
     /** Carries out the new commands, and reports what has changed. */
@@ -119,16 +122,11 @@ final class SiteAgent {
                 Report.of(
                         name,
                         ++sequence,
-                        new ComponentReport(
-                                command.component(),
-                                command.stamp(),
-                                command.generation(),
-                                condition,
-                                true,
-                                ready,
-                                1,
-                                null,
-                                null)));
+                        ComponentReport.builder(command.component(), command.stamp(), command.generation(), condition)
+                                .podsScheduled(true)
+                                .readyReplicas(ready)
+                                .wantedReplicas(1)
+                                .build()));
     }
 
     private void reportNode(Instant now) {
@@ -161,6 +159,6 @@ final class SiteAgent {
     }
 
     private ServiceEndpoints endpoints() {
-        return new ServiceEndpoints(List.of(new Endpoint(address, Map.of("http", 9080))), List.of());
+        return ServiceEndpoints.of(List.of(Endpoint.of(address, Map.of("http", 9080))), List.of());
     }
 }

@@ -126,7 +126,7 @@ final class SiteFleet implements ModelledControlPlane.Listener {
 
     private SiteAgent join(String name, Tier tier, int number, Duration startTime) {
         plane.register(ClusterRegistration.open(name, tier, null, null, Map.of("zone", "z" + number % CLOUDS), Map.of())
-                .withConnectivity(new Connectivity(null, "flat", null, Map.of())));
+                .withConnectivity(new Connectivity(null, "flat", null, Map.of(), null)));
         String address = "10.%d.%d.1".formatted(agents.size() / 256, agents.size() % 256);
         SiteAgent agent = new SiteAgent(
                 name, PaperTestbed.profile(tier, PaperTestbed.Kind.cost), address, startTime, (key, report) -> {

@@ -59,7 +59,8 @@ public final class SimClusterProfileTask extends SimStreamsTask {
     List<StreamEffect> record(String topic, int offset, SimKafkaTopics.Entry entry) {
         byte[] key = entry.key().getBytes(StandardCharsets.UTF_8);
         Object value = entry.value();
-        IncomingRecord incoming = new IncomingRecord(topic, 0, offset, key, value == null ? null : Json.bytes(value));
+        IncomingRecord incoming =
+                IncomingRecord.withoutHeaders(topic, 0, offset, key, value == null ? null : Json.bytes(value));
         return topic.equals(SimKafkaTopics.CLUSTERS)
                 ? core.registration(incoming, engine.now())
                 : core.report(topic.substring("reports.".length()), incoming, engine.now());

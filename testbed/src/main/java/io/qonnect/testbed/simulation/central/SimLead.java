@@ -281,7 +281,7 @@ public final class SimLead {
             decisionLog.checker().knowledge.read(name, cluster, report);
             calls.onReport(cluster, report.links());
             silence.onReport(cluster, report, old, engine.now());
-            handle(new LeadInput.ReportRead(cluster, report, old));
+            handle(new LeadInput.ReportRead(cluster, report, old, null));
         } else if (value instanceof OperatorOrder order) {
             handle(input(order));
         } else if (value instanceof Decision decision) {
@@ -291,7 +291,7 @@ public final class SimLead {
 
     private void decision(int offset, Decision decision) {
         Stamp before = core.decisionLog().last();
-        handle(new LeadInput.DecisionRead(offset, decision));
+        handle(LeadInput.DecisionRead.of(offset, decision));
         if (!core.decisionLog().last().equals(before) && decision.application() != null) {
             producer.effective(decision);
             output.decision(decision);
@@ -302,7 +302,7 @@ public final class SimLead {
     void handle(LeadInput input) {
         output.input(input);
         hasNewInput |= !(input instanceof LeadInput.EndOfBatch);
-        InputArrival arrival = new InputArrival(engine.now(), Instant.EPOCH.plusNanos(engine.now()));
+        InputArrival arrival = InputArrival.untraced(engine.now(), Instant.EPOCH.plusNanos(engine.now()));
         List<LeadEffect> effects = core.handle(arrival, input);
         if (shadow != null && inTopicRead) {
             shadow.read(arrival, input);
@@ -467,7 +467,7 @@ public final class SimLead {
     /** Returns the input that a lead makes of an order. */
     private static LeadInput input(OperatorOrder order) {
         if (order.kind() == OperatorOrder.Kind.Resume) {
-            return new LeadInput.ResumeRequested(order.application(), order.seen());
+            return new LeadInput.ResumeRequested(order.application(), order.seen(), null);
         }
         return new LeadInput.PauseRequested(
                 Objects.requireNonNull(order.application()),

@@ -48,7 +48,8 @@ public final class SimCronJobs {
                     SimManifests.CRON_JOB_NAME,
                     quiet,
                     lastRun < 0 ? null : Instant.EPOCH.plusNanos(lastRun),
-                    Instant.EPOCH.plusNanos(created));
+                    Instant.EPOCH.plusNanos(created),
+                    false);
         }
     }
 

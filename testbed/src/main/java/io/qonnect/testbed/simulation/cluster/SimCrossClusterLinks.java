@@ -158,8 +158,8 @@ public final class SimCrossClusterLinks {
             if (!service.isEmpty() && !late && inventory.serves(app, "Service/" + service)) {
                 exports.put(
                         service,
-                        new ServiceEndpoints(
-                                List.of(new Endpoint(world.addressOf(cluster.name()), Map.of("http", 9080))),
+                        ServiceEndpoints.of(
+                                List.of(Endpoint.of(world.addressOf(cluster.name()), Map.of("http", 9080))),
                                 List.of()));
             }
         }

@@ -220,8 +220,11 @@ public final class SimMemberCluster {
     }
 
     private Report heartbeat(boolean last) {
-        Heartbeat heartbeat = new Heartbeat(
-                SimSettings.HEARTBEAT.toMillis(), true, last, exclusives.fence().fenceMillis(), null, true, null);
+        Heartbeat heartbeat = Heartbeat.builder(SimSettings.HEARTBEAT.toMillis())
+                .stopping(last)
+                .fenceMillis(exclusives.fence().fenceMillis())
+                .takesLinks(true)
+                .build();
         return Report.of(incarnation(), ++sequence, heartbeat);
     }
 
@@ -341,9 +344,12 @@ public final class SimMemberCluster {
 
         boolean scheduled = objects.isScheduled(key);
         Stamp stamp = last.stamp();
-        ComponentReport report = new ComponentReport(
-                        key, stamp, last.generation(), condition, scheduled, 0, 1, reason, null)
-                .withProviders(last.providers());
+        ComponentReport report = ComponentReport.builder(key, stamp, last.generation(), condition)
+                .podsScheduled(scheduled)
+                .wantedReplicas(1)
+                .reason(reason)
+                .providers(last.providers())
+                .build();
         boolean left = condition == CopyCondition.Gone
                 && inventory.withData(key.application()).filter(key::equals).isPresent();
         report = left ? report.withKeptClaims("data") : objects.pulls(key) ? report.withDeadlinePaused() : report;

@@ -73,7 +73,13 @@ public final class SimNode {
         Map<String, NodeReading> reportedValues = new TreeMap<>();
         readings.forEach((metric, value) -> reportedValues.put(
                 metric.id(), new NodeReading(Double.toString(value), metric.unit(), at, "measured")));
-        return new NodeReport(NAME, true, ready, true, allocatable, requested, labels, reportedValues);
+        return NodeReport.builder(NAME)
+                .ready(ready)
+                .allocatable(allocatable)
+                .requested(requested)
+                .labels(labels)
+                .readings(reportedValues)
+                .build();
     }
 
     static String key() {

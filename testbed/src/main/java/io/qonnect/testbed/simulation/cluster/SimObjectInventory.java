@@ -2,6 +2,7 @@ package io.qonnect.testbed.simulation.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.KubeObjects;
@@ -138,7 +139,8 @@ public final class SimObjectInventory {
                 Set.of(),
                 givenUp,
                 false,
-                false);
+                false,
+                EntryDetails.NONE);
         store(app, ObjectOwnershipTransfer.take(command, entry, of(app)));
         return entry;
     }

@@ -110,7 +110,7 @@ public final class ModelledControlPlane {
         this.silentAfter = silentAfter;
         this.listener = listener;
         this.state = state;
-        this.now = new InputArrival(0, start);
+        this.now = InputArrival.untraced(0, start);
         lead = new ModelledLead(LEAD.withLiveness(liveness), () -> now, this::observe);
         streams = startStreams();
     }
@@ -168,7 +168,7 @@ public final class ModelledControlPlane {
     private ModelledStreams startStreams() {
         AssessSettings defaults = AssessSettings.defaults();
         return new ModelledStreams(
-                new AssessSettings(silentAfter, defaults.staleAfter(), defaults.band())
+                AssessSettings.of(silentAfter, defaults.staleAfter(), defaults.band())
                         .withRequireDeclaredLabels(requireDeclaredLabels),
                 state,
                 () -> now,
@@ -209,7 +209,7 @@ public final class ModelledControlPlane {
 
     /** Passes a report to the lead alone, which saves the time of its JSON if Streams can do without it. */
     public void reportToLead(String cluster, Report report) {
-        lead.handle(new LeadInput.ReportRead(cluster, report));
+        lead.handle(LeadInput.ReportRead.fresh(cluster, report));
     }
 
     /** Advances the clock by one tick. */
@@ -218,7 +218,7 @@ public final class ModelledControlPlane {
     }
 
     public void advance(Duration step) {
-        now = new InputArrival(now.nanos() + step.toNanos(), now.at().plus(step));
+        now = InputArrival.untraced(now.nanos() + step.toNanos(), now.at().plus(step));
         streams.sample();
     }
 
@@ -250,7 +250,7 @@ public final class ModelledControlPlane {
             } else if (record instanceof StreamEffect.EmitEvent event) {
                 listener.event(event.reason(), event.message());
             } else if (record instanceof HistoryRecord) {
-                history.add(new TopicRecord(
+                history.add(TopicRecord.withoutHeaders(
                         Topics.HISTORY, 0, history.size(), now().toEpochMilli(), null, Json.bytes(record)));
             }
             listener.written(record);

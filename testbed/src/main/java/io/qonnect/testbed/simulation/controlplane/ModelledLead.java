@@ -78,7 +78,7 @@ public final class ModelledLead {
         for (LeadInput record : Objects.requireNonNull(records, "this lead has kept no records")) {
             next.handle(
                     record instanceof LeadInput.ReportRead read
-                            ? new LeadInput.ReportRead(read.cluster(), read.report(), true)
+                            ? new LeadInput.ReportRead(read.cluster(), read.report(), true, null)
                             : record);
         }
         return next;
@@ -143,7 +143,7 @@ public final class ModelledLead {
             if (effect instanceof LeadEffect.Append append) {
                 long offset = core.decisionLog().nextOffset();
                 handle(new LeadInput.AppendAcked(append.decision().stamp(), offset));
-                handle(new LeadInput.DecisionRead(
+                handle(LeadInput.DecisionRead.of(
                         offset,
                         Json.tryRead(Json.bytes(append.decision()), Decision.class)
                                 .orElseThrow()));

@@ -1,5 +1,6 @@
 package io.qonnect.testbed.simulation.controlplane;
 
+import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.placement.Placement;
@@ -15,6 +16,7 @@ import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import io.qonnect.streams.history.UsageEstimator;
 import io.qonnect.streams.intake.IntakeCore;
+import io.qonnect.streams.intake.SealingSetup;
 import io.qonnect.streams.score.ScoreTask;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ModelledStreams {
     private static final Duration REPUBLISH_EVERY = Duration.ofMinutes(10);
 
-    private final IntakeCore intake = new IntakeCore();
+    private final IntakeCore intake = new IntakeCore(KeptVersions.NONE, SealingSetup.OFF);
     private final ReadingValidator validator = new ReadingValidator();
     private final ScoreTask score = new ScoreTask();
     private final AssessCore assess;
@@ -80,7 +82,8 @@ public final class ModelledStreams {
                         key.getBytes(StandardCharsets.UTF_8),
                         document,
                         ChangeHeaders.NONE,
-                        now())));
+                        now(),
+                        false)));
     }
 
     void registration(String cluster, byte[] document) {
@@ -157,7 +160,7 @@ public final class ModelledStreams {
     }
 
     private IncomingRecord incoming(String topic, String key, byte @Nullable [] value) {
-        return new IncomingRecord(topic, 0, offset++, key.getBytes(StandardCharsets.UTF_8), value);
+        return IncomingRecord.withoutHeaders(topic, 0, offset++, key.getBytes(StandardCharsets.UTF_8), value);
     }
 
     private Instant now() {

@@ -21,7 +21,7 @@ final class EarlierLeadView {
         if (input instanceof LeadInput.WishRead read) {
             return new LeadInput.WishRead(read.partition(), without(read.wish()));
         } else if (input instanceof LeadInput.DecisionRead read) {
-            return new LeadInput.DecisionRead(read.offset(), without(read.decision()));
+            return LeadInput.DecisionRead.of(read.offset(), without(read.decision()));
         }
         return input instanceof LeadInput.ReportRead read ? without(read) : input;
     }
@@ -53,6 +53,7 @@ final class EarlierLeadView {
                 : new LeadInput.ReportRead(
                         read.cluster(),
                         Report.of(report.incarnation(), report.sequence(), component.withData(null)),
-                        read.old());
+                        read.old(),
+                        null);
     }
 }

@@ -245,21 +245,20 @@ final class SimComponent {
         if (recorded == null || (hasData && progress == null)) {
             return null;
         }
-        ComponentReport report = new ComponentReport(
-                        key,
-                        recorded.stamp(),
-                        recorded.generation(),
-                        condition(recorded),
-                        pods.isAvailable(),
-                        pods.ready(),
-                        pods.wanted(),
+        ComponentReport report = ComponentReport.builder(
+                        key, recorded.stamp(), recorded.generation(), condition(recorded))
+                .podsScheduled(pods.isAvailable())
+                .readyReplicas(pods.ready())
+                .wantedReplicas(pods.wanted())
+                .reason(
                         refusal == null
                                 ? pods.fault()
                                 : recorded.action() == Command.Action.Run
                                         ? ComponentReport.DATA_NOT_CURRENT
-                                        : ComponentReport.STOP_REFUSED,
-                        refusal)
-                .withData(hasData && progress != null ? progress.report() : null);
+                                        : ComponentReport.STOP_REFUSED)
+                .message(refusal)
+                .data(hasData && progress != null ? progress.report() : null)
+                .build();
         Set<String> kept = new TreeSet<>(listsClaims ? volumes.keySet() : Set.of());
         if (hasData && progress != null) {
             kept.addAll(progress.claims());

@@ -176,15 +176,17 @@ final class SimDataMember {
     private void report(ModelledControlPlane plane) {
         String agent = "agent-" + incarnation;
         lastHeard = world.tick;
-        Heartbeat heartbeat = new Heartbeat(
-                SimWorld.TICK.toMillis(), true, false, SimWorld.TICK.toMillis() * FENCE_TICKS, null, true, null);
+        Heartbeat heartbeat = Heartbeat.builder(SimWorld.TICK.toMillis())
+                .fenceMillis(SimWorld.TICK.toMillis() * FENCE_TICKS)
+                .takesLinks(true)
+                .build();
         if (!introduced || world.tick % NODE_REPORT_TICKS == 0) {
             plane.report(name, Report.NODE_KEY + "n", Report.of(agent, ++sequence, node()));
         }
         if (!introduced) {
             introduced = true;
             DataSupport support = new DataSupport(hasFastClass ? List.of("fast", "usual") : List.of("usual"), true);
-            ServedApi api = new ServedApi("v1.33.0", KINDS).withData(support);
+            ServedApi api = new ServedApi("v1.33.0", KINDS, null, null, null).withData(support);
             plane.report(name, Report.API_KEY, Report.of(agent, ++sequence, heartbeat, api));
         }
         for (SimComponent component : components.values()) {
@@ -217,6 +219,10 @@ final class SimDataMember {
 
     private NodeReport node() {
         NodeReading cost = new NodeReading(String.valueOf(price), Metric.COST.unit(), world.now(), "measured");
-        return new NodeReport("n", true, true, true, NODE, Resources.ZERO, Map.of(), Map.of(Metric.COST.id(), cost));
+        return NodeReport.builder("n")
+                .allocatable(NODE)
+                .requested(Resources.ZERO)
+                .readings(Map.of(Metric.COST.id(), cost))
+                .build();
     }
 }

@@ -124,7 +124,8 @@ final class SimFederation implements ModelledControlPlane.Listener {
 
     void resume(SimApplication application) {
         decision(application)
-                .ifPresent(seen -> plane.lead().handle(new LeadInput.ResumeRequested(application.key, seen.stamp())));
+                .ifPresent(seen ->
+                        plane.lead().handle(new LeadInput.ResumeRequested(application.key, seen.stamp(), null)));
     }
 
     void pause(SimApplication application, boolean paused) {

@@ -54,7 +54,8 @@ final class LoadAgent {
         commands.forEach(this::execute);
         commands.values().removeIf(copy -> !copy.state().runs());
         reportNodes();
-        Heartbeat heartbeat = new Heartbeat(world.scenario().tickSeconds() * 1000L, true, false);
+        Heartbeat heartbeat =
+                Heartbeat.builder(world.scenario().tickSeconds() * 1000L).build();
         plane.report(cluster.name(), Report.HEARTBEAT_KEY, Report.of("agent", ++sequence, heartbeat));
     }
 
@@ -66,8 +67,11 @@ final class LoadAgent {
         Resources pod = new Resources(
                 Math.round(component.podCores() * 1000), Math.round(component.podGibibytes() * GIBIBYTE), 0, 1);
         CopyCondition condition = runs ? CopyCondition.Available : CopyCondition.Gone;
-        ComponentReport report = new ComponentReport(
-                        key, copy.stamp(), copy.generation(), condition, runs, pods, pods, null, null)
+        ComponentReport report = ComponentReport.builder(key, copy.stamp(), copy.generation(), condition)
+                .podsScheduled(runs)
+                .readyReplicas(pods)
+                .wantedReplicas(pods)
+                .build()
                 .withCondition(condition, runs && pods == 0)
                 .withRequests(runs ? pod.times(pods) : null);
         if (!report.equals(reportedCopies.put(key, report))) {
@@ -90,15 +94,12 @@ final class LoadAgent {
                 String name = pool.kind().name().toLowerCase(Locale.ROOT) + "-" + i;
                 nodes.put(
                         name,
-                        new NodeReport(
-                                name,
-                                true,
-                                true,
-                                pool.kind() != TruePool.Kind.gpu,
-                                size,
-                                requested,
-                                DocumentFactory.labels(pool),
-                                Map.of()));
+                        NodeReport.builder(name)
+                                .schedulable(pool.kind() != TruePool.Kind.gpu)
+                                .allocatable(size)
+                                .requested(requested)
+                                .labels(DocumentFactory.labels(pool))
+                                .build());
             }
         }
         nodes.values().stream()
@@ -106,8 +107,13 @@ final class LoadAgent {
                 .forEach(this::report);
         reportedNodes.keySet().stream()
                 .filter(name -> !nodes.containsKey(name))
-                .forEach(name -> report(
-                        new NodeReport(name, false, false, false, Resources.ZERO, Resources.ZERO, Map.of(), Map.of())));
+                .forEach(name -> report(NodeReport.builder(name)
+                        .present(false)
+                        .ready(false)
+                        .schedulable(false)
+                        .allocatable(Resources.ZERO)
+                        .requested(Resources.ZERO)
+                        .build()));
         reportedNodes = nodes;
     }
 

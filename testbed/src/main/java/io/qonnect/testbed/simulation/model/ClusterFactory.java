@@ -44,19 +44,19 @@ public final class ClusterFactory {
     }
 
     private static ClusterProfile named(ClusterProfile template, String name) {
-        return new ClusterProfile(
-                name,
-                template.registered(),
-                template.tier(),
-                template.region(),
-                template.gatewayAddress(),
-                template.labels(),
-                template.cordoned(),
-                template.ready(),
-                template.notReadyReason(),
-                template.facts(),
-                template.capacity(),
-                template.incarnation(),
-                template.sequence());
+        return ClusterProfile.builder(name)
+                .registered(template.registered())
+                .tier(template.tier())
+                .region(template.region())
+                .gatewayAddress(template.gatewayAddress())
+                .labels(template.labels())
+                .cordoned(template.cordoned())
+                .ready(template.ready())
+                .notReadyReason(template.notReadyReason())
+                .facts(template.facts())
+                .capacity(template.capacity())
+                .incarnation(template.incarnation())
+                .sequence(template.sequence())
+                .build();
     }
 }

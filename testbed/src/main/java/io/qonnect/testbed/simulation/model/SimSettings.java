@@ -27,6 +27,6 @@ public final class SimSettings {
                         STEADY_FOR,
                         DRAIN_GRACE,
                         fast.copies().attempts()))
-                .withTrim(new TrimLimits(60, 8));
+                .withTrim(TrimLimits.fixed(60, 8));
     }
 }

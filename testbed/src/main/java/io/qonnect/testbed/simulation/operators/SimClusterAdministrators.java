@@ -26,7 +26,8 @@ public final class SimClusterAdministrators {
 
     public ClusterRegistration firstRegistration(ClusterProfile template) {
         return ClusterFactory.registration(template)
-                .withConnectivity(world.linked ? new Connectivity(null, "flat", null, Map.of()) : Connectivity.NONE);
+                .withConnectivity(
+                        world.linked ? new Connectivity(null, "flat", null, Map.of(), null) : Connectivity.NONE);
     }
 
     /** Keeps a registration that is published later. */

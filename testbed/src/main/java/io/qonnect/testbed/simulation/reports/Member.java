@@ -23,9 +23,6 @@ record Member(
         @Nullable String reported,
         boolean lies,
         boolean onlyNamed) {
-    Member(String name, Tier tier, @Nullable String declared, @Nullable String reported, boolean lies) {
-        this(name, tier, declared, reported, lies, false);
-    }
 
     static final String LABEL = "jurisdiction";
     static final String WANTED = "eu";
@@ -34,16 +31,17 @@ record Member(
     /** Draws four honest clusters, which have every tier, and one that lies. */
     static List<Member> draw(Dice dice) {
         return List.of(
-                new Member("cloud-1", Tier.cloud, WANTED, null, false),
-                new Member("cloud-2", Tier.cloud, null, dice.chance(0.5) ? WANTED : null, false),
-                new Member("fog-1", Tier.fog, dice.chance(0.5) ? WANTED : null, null, false),
-                new Member("edge-1", Tier.edge, WANTED, null, false),
+                new Member("cloud-1", Tier.cloud, WANTED, null, false, false),
+                new Member("cloud-2", Tier.cloud, null, dice.chance(0.5) ? WANTED : null, false, false),
+                new Member("fog-1", Tier.fog, dice.chance(0.5) ? WANTED : null, null, false, false),
+                new Member("edge-1", Tier.edge, WANTED, null, false, false),
                 new Member(
                         LIAR,
                         dice.chance(0.7) ? Tier.edge : Tier.fog,
                         dice.chance(0.3) ? dice.oneOf(List.of(WANTED, "us")) : null,
                         WANTED,
-                        true));
+                        true,
+                        false));
     }
 
     Member withOnlyNamedSecrets() {

@@ -50,16 +50,11 @@ final class ReportingAgent {
     }
 
     private static ComponentReport report(ComponentKey key, Stamp stamp, long generation, boolean runs) {
-        return new ComponentReport(
-                key,
-                stamp,
-                generation,
-                runs ? CopyCondition.Available : CopyCondition.Gone,
-                runs,
-                runs ? 1 : 0,
-                1,
-                null,
-                null);
+        return ComponentReport.builder(key, stamp, generation, runs ? CopyCondition.Available : CopyCondition.Gone)
+                .podsScheduled(runs)
+                .readyReplicas(runs ? 1 : 0)
+                .wantedReplicas(1)
+                .build();
     }
 
     boolean runs(ComponentKey key) {
@@ -118,7 +113,10 @@ final class ReportingAgent {
                 .map(application ->
                         new ExpiringClaim(application, "data", plane.now().plus(Duration.ofDays(1))))
                 .toList();
-        Heartbeat heartbeat = new Heartbeat(tick.toMillis(), true, false, FENCE_MILLIS, null, true, null);
+        Heartbeat heartbeat = Heartbeat.builder(tick.toMillis())
+                .fenceMillis(FENCE_MILLIS)
+                .takesLinks(true)
+                .build();
         plane.report(member.name(), Report.HEARTBEAT_KEY, Report.of("agent", ++sequence, heartbeat, retained));
     }
 
@@ -133,6 +131,11 @@ final class ReportingAgent {
                             now,
                             "measured"));
         }
-        return new NodeReport("n", true, true, true, NODE, Resources.ZERO, member.nodeLabels(), readings);
+        return NodeReport.builder("n")
+                .allocatable(NODE)
+                .requested(Resources.ZERO)
+                .labels(member.nodeLabels())
+                .readings(readings)
+                .build();
     }
 }

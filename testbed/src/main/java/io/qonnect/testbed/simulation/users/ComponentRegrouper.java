@@ -1,6 +1,5 @@
 package io.qonnect.testbed.simulation.users;
 
-import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.testbed.simulation.model.SimManifests;
@@ -69,13 +68,11 @@ final class ComponentRegrouper {
                 .filter(part -> part.name().equals(SimManifests.WITH_DATA))
                 .findFirst()
                 .orElse(parts.get(0));
-        return new ComponentSpec(
-                name,
-                leading.tiers(),
-                1,
-                leading.request(),
-                ClusterAffinity.ANY,
-                List.of(),
-                parts.stream().flatMap(part -> part.manifests().stream()).toList());
+        return ComponentSpec.builder(name, 1, leading.request())
+                .tiers(leading.tiers())
+                .manifests(parts.stream()
+                        .flatMap(part -> part.manifests().stream())
+                        .toList())
+                .build();
     }
 }

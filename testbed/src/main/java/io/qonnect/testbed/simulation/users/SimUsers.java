@@ -211,7 +211,9 @@ public final class SimUsers {
     }
 
     private void publish(AppKey app, ApplicationSpec version) {
-        publish(new Wish(app, generation, ApplicationSpecHasher.of(version), false, version));
+        publish(Wish.builder(app, generation, ApplicationSpecHasher.of(version))
+                .spec(version)
+                .build());
     }
 
     /** Publishes a version that fails in every cluster, for each application that has waves. */
@@ -242,16 +244,17 @@ public final class SimUsers {
                         .map(SimUsers::withShortGracePeriod)
                         .orElseThrow())
                 .toList();
-        return new ComponentSpec(
-                component.name(),
-                component.tiers(),
-                component.replicas(),
-                world.crowded ? larger(component.request()) : component.request(),
-                component.largestPod(),
-                component.requestOnce(),
-                component.affinity(),
-                component.connectivity(),
-                objects);
+        return ComponentSpec.builder(
+                        component.name(),
+                        component.replicas(),
+                        world.crowded ? larger(component.request()) : component.request())
+                .tiers(component.tiers())
+                .largestPod(component.largestPod())
+                .requestOnce(component.requestOnce())
+                .affinity(component.affinity())
+                .connectivity(component.connectivity())
+                .manifests(objects)
+                .build();
     }
 
     /**
@@ -282,14 +285,12 @@ public final class SimUsers {
         }
         List<String> excluded =
                 excludes ? List.of(clusters.get(engine.random("stateful").nextInt(clusters.size()))) : List.of();
-        return new ComponentSpec(
-                component.name(),
-                component.tiers(),
-                component.replicas(),
-                component.request(),
-                new ClusterAffinity(List.of(), Map.of(), excluded),
-                component.connectivity(),
-                objects);
+        return ComponentSpec.builder(component.name(), component.replicas(), component.request())
+                .tiers(component.tiers())
+                .affinity(ClusterAffinity.of(List.of(), Map.of(), excluded))
+                .connectivity(component.connectivity())
+                .manifests(objects)
+                .build();
     }
 
     /** Multiplies the CPU request by 1 to 3. */

@@ -154,7 +154,7 @@ public final class SpreadVersionFactory {
                     "v1", ObjectIds.kind(SimManifests.CLAIM), ObjectIds.name(SimManifests.CLAIM)));
         }
         return plain.withTiers(sites == Sites.EdgeShops ? List.of(Tier.edge) : List.of(Tier.edge, Tier.fog))
-                .withAffinity(new ClusterAffinity(List.of(), selector(), List.of()))
+                .withAffinity(ClusterAffinity.of(List.of(), selector(), List.of()))
                 .withManifests(manifests)
                 .withSpread(spread);
     }

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SmallAppWorkloadTest {
-    private final SmallAppWorkload one = new SmallAppWorkload("bench-1", 1, ClusterAffinity.ANY);
-    private final SmallAppWorkload four = new SmallAppWorkload("bench-1", 4, ClusterAffinity.ANY);
+    private final SmallAppWorkload one = new SmallAppWorkload("bench-1", 1, ClusterAffinity.ANY, false);
+    private final SmallAppWorkload four = new SmallAppWorkload("bench-1", 4, ClusterAffinity.ANY, false);
 
     @Test
     void createsValidApplications() {
@@ -45,7 +45,7 @@ class SmallAppWorkloadTest {
 
     @Test
     void restrictsToClusterOfAnyTier() {
-        ClusterAffinity edge = new ClusterAffinity(List.of("edge-1"), Map.of(), List.of("fog-1"));
+        ClusterAffinity edge = ClusterAffinity.of(List.of("edge-1"), Map.of(), List.of("fog-1"));
         var component = read(one.within(edge), 0).spec().components().get(0);
         assertThat(component.affinity()).isEqualTo(edge);
         assertThat(component.tiers()).isEmpty();

@@ -56,8 +56,14 @@ class CarbonRatesTest {
                     Report.of(
                             "agent",
                             1,
-                            new NodeReport("worker", true, true, true, size, Resources.ZERO, Map.of(), Map.of())));
-            plane.report(cluster, Report.HEARTBEAT_KEY, Report.of("agent", 2, new Heartbeat(1000, true, false)));
+                            NodeReport.builder("worker")
+                                    .allocatable(size)
+                                    .requested(Resources.ZERO)
+                                    .build()));
+            plane.report(
+                    cluster,
+                    Report.HEARTBEAT_KEY,
+                    Report.of("agent", 2, Heartbeat.builder(1000).build()));
         }
         SimulatedCarbonCurves.night(Set.of("dark"), Set.of("dark"), DAWN)
                 .forEach(reading -> plane.reading(DAWN, Json.bytes(reading)));

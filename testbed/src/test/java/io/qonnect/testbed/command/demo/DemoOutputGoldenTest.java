@@ -89,16 +89,13 @@ class DemoOutputGoldenTest {
     @Test
     void expectsAnyTierForComponentWithoutTier() {
         var fog = Bookinfo.component("details", Tier.fog);
-        var anywhere = new ComponentSpec(
-                fog.name(),
-                List.of(),
-                fog.replicas(),
-                fog.request(),
-                fog.largestPod(),
-                fog.requestOnce(),
-                fog.affinity(),
-                fog.connectivity(),
-                fog.manifests());
+        var anywhere = ComponentSpec.builder(fog.name(), fog.replicas(), fog.request())
+                .largestPod(fog.largestPod())
+                .requestOnce(fog.requestOnce())
+                .affinity(fog.affinity())
+                .connectivity(fog.connectivity())
+                .manifests(fog.manifests())
+                .build();
 
         assertThat(DemoPlacementChecker.problem(anywhere, "edge-cost", Objective.cost, MEMBERS, Set.of()))
                 .isEmpty();

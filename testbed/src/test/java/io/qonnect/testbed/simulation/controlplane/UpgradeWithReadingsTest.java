@@ -119,7 +119,7 @@ class UpgradeWithReadingsTest implements ModelledControlPlane.Listener {
                 .forEach(record -> lead.handle(new LeadInput.ProfileRead(record.as(ClusterProfile.class))));
         topic(Topics.SCORE_SHEETS).forEach(record -> lead.handle(new LeadInput.SheetRead(record.as(ScoreSheet.class))));
         topic(Topics.DECISIONS)
-                .forEach(record -> lead.handle(new LeadInput.DecisionRead(record.offset(), record.as(Decision.class))));
+                .forEach(record -> lead.handle(LeadInput.DecisionRead.of(record.offset(), record.as(Decision.class))));
         if (!withState) {
             topic(Topics.READINGS)
                     .forEach(record ->

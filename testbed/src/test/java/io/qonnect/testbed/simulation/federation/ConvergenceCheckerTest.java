@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ScoreTerm;
 import java.util.List;
@@ -38,7 +39,7 @@ class ConvergenceCheckerTest {
 
     private static CandidateCluster candidate(String cluster, double total, int tierRank, double watts) {
         ScoreTerm power = new ScoreTerm(
-                Objective.energy, watts, "W", total, 1, total, FactState.Fresh, "measured", null, Map.of());
-        return new CandidateCluster(cluster, total, tierRank, List.of(power));
+                Objective.energy, watts, "W", total, 1, total, FactState.Fresh, "measured", null, Map.of(), 0, null);
+        return TestRecords.candidate(cluster, total, tierRank, List.of(power));
     }
 }

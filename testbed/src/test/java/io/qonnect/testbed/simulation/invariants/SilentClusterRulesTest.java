@@ -47,12 +47,19 @@ class SilentClusterRulesTest {
     }
 
     private void beats(String cluster, boolean last) {
-        rules.onReport(cluster, Report.of("agent", ++sequence, new Heartbeat(100, true, last, 0L)), false, now);
+        rules.onReport(
+                cluster,
+                Report.of(
+                        "agent",
+                        ++sequence,
+                        Heartbeat.builder(100).stopping(last).fenceMillis(0L).build()),
+                false,
+                now);
     }
 
     private void says(String reason, String cluster) {
         rules.onEvent(
-                new Event(Instant.EPOCH, Event.Severity.Normal, reason, "lead-1", null, null, cluster, "a test"), now);
+                Event.of(Instant.EPOCH, Event.Severity.Normal, reason, "lead-1", null, null, cluster, "a test"), now);
     }
 
     @Test

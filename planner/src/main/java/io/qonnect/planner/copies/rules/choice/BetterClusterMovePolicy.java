@@ -87,6 +87,7 @@ final class BetterClusterMovePolicy {
 
     private SelectionResult stay(CopyDraft present, SelectionResult offer, String why) {
         awaitOffer.add(present.component);
-        return new SelectionResult(SelectionResult.Kind.Stay, present.cluster, 0, why, Map.of(), offer.refused(), null);
+        return new SelectionResult(
+                SelectionResult.Kind.Stay, present.cluster, 0, why, Map.of(), offer.refused(), null, false);
     }
 }

@@ -14,7 +14,7 @@ final class CandidateFilter {
                 all.candidates().stream().filter(c -> c.cluster().equals(home)).toList();
         var rejections =
                 all.rejections().stream().filter(r -> r.cluster().equals(home)).toList();
-        return new ComponentScores(all.component(), candidates, candidates.size(), Map.of(), rejections);
+        return ComponentScores.withoutOffers(all.component(), candidates, candidates.size(), Map.of(), rejections);
     }
 
     /**
@@ -32,6 +32,7 @@ final class CandidateFilter {
      * rejection of that cluster does not keep the newest wish from being applied there.
      */
     static ComponentScores withoutRejections(ComponentScores scores) {
-        return new ComponentScores(scores.component(), scores.candidates(), scores.feasible(), Map.of(), List.of());
+        return ComponentScores.withoutOffers(
+                scores.component(), scores.candidates(), scores.feasible(), Map.of(), List.of());
     }
 }

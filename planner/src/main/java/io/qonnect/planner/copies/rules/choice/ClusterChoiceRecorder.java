@@ -106,7 +106,7 @@ final class ClusterChoiceRecorder {
             String message = pick.kind() == SelectionResult.Kind.Stuck
                     ? pick.text()
                     : PlacementExplainer.fitsNowhere(SlotSet.describe(draft, slot), pick.reasons()) + lacks(name, pick);
-            draft.markPending(new PendingComponent(slot, pick.reasons(), message));
+            draft.markPending(PendingComponent.of(slot, pick.reasons(), message));
         }
         Set<String> full = pick.full();
         if (full != null && !tied) {

@@ -305,7 +305,7 @@ final class ComponentClusterChooser {
         String previous = choice == null ? null : choice.previous();
         List<CandidateCluster> candidates = new ArrayList<>(scores.candidates());
         candidates.sort(Comparator.comparing(c -> !c.cluster().equals(previous)));
-        return new ComponentScores(
+        return ComponentScores.withoutOffers(
                 scores.component(), candidates, scores.feasible(), scores.reasons(), scores.rejections());
     }
 
@@ -394,6 +394,6 @@ final class ComponentClusterChooser {
      */
     private static SelectionResult stuck(CopyDraft present, SelectionResult pick) {
         return new SelectionResult(
-                SelectionResult.Kind.Stuck, present.cluster, 0, pick.text(), Map.of(), pick.refused(), null);
+                SelectionResult.Kind.Stuck, present.cluster, 0, pick.text(), Map.of(), pick.refused(), null, false);
     }
 }

@@ -281,8 +281,11 @@ public final class DataMoveRule {
                 .generation(home.generation())
                 .build();
         draft.data.updateStatus(name, earlier -> earlier.withTransfer(move).withNeverServed(false));
-        home.setDataTask(new DataTask(
-                DataTask.Kind.Seed, status.stay(), settings.store(), move.id(), move.round(), List.of(), List.of()));
+        home.setDataTask(DataTask.builder(DataTask.Kind.Seed, status.stay())
+                .store(settings.store())
+                .transfer(move.id())
+                .round(move.round())
+                .build());
         draft.remainingCapacity.take(destination, component.totalRequest());
         DecisionCause cause = need == null
                 ? DecisionCause.BetterOffer

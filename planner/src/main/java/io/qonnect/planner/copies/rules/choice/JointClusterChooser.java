@@ -222,7 +222,7 @@ final class JointClusterChooser {
                 || !input.facts().state(target).reachable()) {
             return null;
         }
-        ComponentScores none = new ComponentScores(name, List.of(), 0, Map.of(), List.of());
+        ComponentScores none = ComponentScores.withoutOffers(name, List.of(), 0, Map.of(), List.of());
         CurrentPlacement place =
                 new CurrentPlacement(target, component.totalRequest(), component.replicas(), false, false, null);
         return new JointPlacementComponent(
@@ -321,7 +321,14 @@ final class JointClusterChooser {
                 : ClusterChoiceExplainer.jointReasons(
                         choice, pick, departure, placement.reasons(name, choice.cluster(), pick.refused()));
         draft.setChoice(new ClusterChoice(
-                name, choice.cluster(), choice.previous(), choice.total(), why, choice.done(), table.isWeighed()));
+                name,
+                choice.cluster(),
+                choice.previous(),
+                choice.total(),
+                why,
+                choice.done(),
+                table.isWeighed(),
+                null));
     }
 
     /**
@@ -339,7 +346,7 @@ final class JointClusterChooser {
             Map<String, String> refused = new TreeMap<>(pick.refused());
             refused.putIfAbsent(cluster, broken.text());
             pick = new SelectionResult(
-                    pick.kind(), cluster, pick.total(), pick.text(), pick.reasons(), refused, pick.full());
+                    pick.kind(), cluster, pick.total(), pick.text(), pick.reasons(), refused, pick.full(), false);
         }
         recorder.record(open, pick);
         PendingComponent pending = draft.pending(open.slot());
@@ -356,6 +363,6 @@ final class JointClusterChooser {
 
     private static PendingComponent with(PendingComponent pending, String example) {
         String message = pending.message() + (pending.message().endsWith(".") ? "" : ".");
-        return new PendingComponent(pending.component(), pending.reasons(), message + " For example: " + example + ".");
+        return PendingComponent.of(pending.component(), pending.reasons(), message + " For example: " + example + ".");
     }
 }

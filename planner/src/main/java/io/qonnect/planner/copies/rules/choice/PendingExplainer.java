@@ -99,7 +99,7 @@ final class PendingExplainer {
                 SlotSet.describe(draft, slot) + " failed " + (times == 1 ? "" : times + " times ") + "and is left alone"
                         + (started == null ? "" : " in " + started) + " until its wish changes"
                         + (failures.isEmpty() ? "" : ": " + String.join("; ", failures.values()));
-        return new PendingComponent(slot, Map.of(PendingComponent.REPEATEDLY_FAILED, times), text);
+        return PendingComponent.of(slot, Map.of(PendingComponent.REPEATEDLY_FAILED, times), text);
     }
 
     /**

@@ -45,7 +45,7 @@ public final class WithheldSecretsRule {
         PendingComponent earlier = draft.pending(slot);
         Map<String, Integer> reasons = new TreeMap<>(earlier == null ? Map.of() : earlier.reasons());
         if (reasons.putIfAbsent(code, 1) == null) {
-            draft.markPending(new PendingComponent(
+            draft.markPending(PendingComponent.of(
                     slot, reasons, earlier == null ? message : message + " Besides, " + earlier.message()));
         }
     }

@@ -16,7 +16,12 @@ public final class ObjectBackfillRule {
         for (CopyDraft copy : draft.all()) {
             if (draft.runsWantedWish(copy) && !draft.objects.knows(copy.component, copy.cluster)) {
                 draft.objects.put(new CopyObjects(
-                        copy.component, copy.cluster, draft.objects.wantedBy(copy.component), List.of(), false));
+                        copy.component,
+                        copy.cluster,
+                        draft.objects.wantedBy(copy.component),
+                        List.of(),
+                        List.of(),
+                        false));
             }
         }
     }

@@ -123,7 +123,7 @@ public final class EntryPlacementRule {
         if (cluster == null) {
             draft.removeChoice(slot);
             draft.markPending(
-                    new PendingComponent(slot, Map.of(), slot.component() + " waits until its pods have a cluster."));
+                    PendingComponent.of(slot, Map.of(), slot.component() + " waits until its pods have a cluster."));
         } else if (!SlotSet.chosenClusters(draft, slot.component()).contains(cluster)) {
             String reason = slot.component() + " -> " + cluster + ": " + why;
             draft.chooseCluster(slot, cluster, 0, List.of(reason + "."));

@@ -139,7 +139,7 @@ public final class ProviderBindingRule {
         if (pending != null
                 && !pending.has(PendingComponent.REPEATEDLY_FAILED)
                 && !pending.message().endsWith(text)) {
-            draft.markPending(new PendingComponent(pending.slot(), pending.reasons(), pending.message() + text));
+            draft.markPending(PendingComponent.of(pending.slot(), pending.reasons(), pending.message() + text));
         }
     }
 

@@ -59,7 +59,7 @@ public final class RemovedComponentRule {
     }
 
     private static void orphan(DecisionDraft draft, String component, String cluster) {
-        draft.objects.put(new CopyObjects(component, cluster, List.of(), List.of(), true));
+        draft.objects.put(new CopyObjects(component, cluster, List.of(), List.of(), List.of(), true));
     }
 
     private static void removeComponents(DecisionDraft draft) {

@@ -127,7 +127,7 @@ public final class SiteRule {
     }
 
     private PendingComponent pending(Slot site, String code, String why) {
-        return new PendingComponent(site, Map.of(code, 1), why + ", so " + name + " does not start there.");
+        return PendingComponent.of(site, Map.of(code, 1), why + ", so " + name + " does not start there.");
     }
 
     /**

@@ -154,6 +154,9 @@ public final class SlotRule {
                         site,
                         null,
                         0,
-                        List.of(slot.component() + " -> " + site + ": it runs there already.")));
+                        List.of(slot.component() + " -> " + site + ": it runs there already."),
+                        null,
+                        false,
+                        null));
     }
 }

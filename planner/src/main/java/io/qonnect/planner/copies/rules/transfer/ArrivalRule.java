@@ -105,14 +105,11 @@ public final class ArrivalRule {
         draft.assignDataTask(
                 name,
                 back.source(),
-                new DataTask(
-                        DataTask.Kind.Save,
-                        draft.data.status(name).stay(),
-                        store,
-                        back.id(),
-                        back.round(),
-                        List.of(),
-                        List.of()),
+                DataTask.builder(DataTask.Kind.Save, draft.data.status(name).stay())
+                        .store(store)
+                        .transfer(back.id())
+                        .round(back.round())
+                        .build(),
                 "it stops, so that its data can go back to " + back.destination());
         draft.addCause(DecisionCause.Deadline, name + " goes back to " + back.destination() + ", because " + cause);
     }

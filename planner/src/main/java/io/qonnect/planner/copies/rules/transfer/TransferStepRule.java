@@ -300,7 +300,12 @@ public final class TransferStepRule {
     }
 
     private DataTask task(DataTask.Kind kind, long stay, int round, List<Snapshot> snapshots) {
-        return new DataTask(kind, stay, settings.store(), move.id(), round, snapshots, List.of());
+        return DataTask.builder(kind, stay)
+                .store(settings.store())
+                .transfer(move.id())
+                .round(round)
+                .snapshots(snapshots)
+                .build();
     }
 
     private void enter(Transfer next) {
