@@ -7,6 +7,7 @@ import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.quantity.ElasticCapacityParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +85,7 @@ class ClusterReaderTest {
                 "{name: gke, tier: cloud, elastic: {maxCpu: 64, maxMemory: 256Gi, nodeCpu: 7910m, ofANewerVersion: 1}}";
         ClusterRegistration gke = ClusterReader.read("gke", bytes(text)).orElseThrow();
         assertThat(gke.elastic()).isEqualTo(new NodeAutoscalingLimits("64", "256Gi", "7910m", null));
-        assertThat(ElasticCapacity.declaredBy(gke))
+        assertThat(ElasticCapacityParser.declaredBy(gke))
                 .contains(new ElasticCapacity(64_000, 256L << 30, 7_910, 256L << 30));
         assertThat(Json.read(Json.bytes(gke), ClusterRegistration.class)).isEqualTo(gke);
         assertThat(ClusterReader.read("gke", Json.bytes(gke)).orElseThrow()).isEqualTo(gke);

@@ -13,7 +13,6 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
@@ -24,6 +23,7 @@ import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.quantity.ElasticCapacityParser;
 import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.BatchJobStatus;
@@ -233,7 +233,7 @@ public final class SettledFederation {
         facts.put(Metric.MEMORY.id(), FactConverter.declared(Metric.MEMORY.id(), size.memoryBytes() + " B"));
         registration.facts().forEach((metric, text) -> facts.put(metric, FactConverter.declared(metric, text)));
         Capacity capacity = ClusterCapacityCalculator.of(
-                List.of(node), ElasticCapacity.declaredBy(registration).orElse(null));
+                List.of(node), ElasticCapacityParser.declaredBy(registration).orElse(null));
         Map<String, String> reported = reportedLabels.getOrDefault(name, Map.of());
         Map<String, String> labels = new TreeMap<>(reported);
         labels.putAll(registration.labels());

@@ -1,9 +1,5 @@
 package io.qonnect.kb.cluster;
 
-import io.qonnect.kb.quantity.KubernetesQuantityParser;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-
 /**
  * Capacity of the nodes that a cluster may still add. Only CPU and memory are limited, as each node brings its own
  * storage and pod slots.
@@ -25,31 +21,6 @@ public record ElasticCapacity(long cpuMillis, long memoryBytes, long nodeCpuMill
         memoryBytes = Math.min(memoryBytes, UNLIMITED);
         nodeCpuMillis = Math.min(nodeCpuMillis, cpuMillis);
         nodeMemoryBytes = Math.min(nodeMemoryBytes, memoryBytes);
-    }
-
-    /**
-     * Returns the total capacity up to which a cluster's autoscaler may add nodes. Returns empty if the registration
-     * declares no such limits, or if they cannot be parsed.
-     */
-    public static Optional<ElasticCapacity> declaredBy(@Nullable ClusterRegistration registration) {
-        NodeAutoscalingLimits limits = registration == null ? null : registration.elastic();
-        if (limits == null) {
-            return Optional.empty();
-        }
-        Long cpu = KubernetesQuantityParser.millis(limits.maxCpu()).orNull();
-        Long memory = KubernetesQuantityParser.units(limits.maxMemory()).orNull();
-        if (cpu == null || memory == null) {
-            return Optional.empty();
-        }
-        Long nodeCpu = limits.nodeCpu() == null
-                ? cpu
-                : KubernetesQuantityParser.millis(limits.nodeCpu()).orNull();
-        Long nodeMemory = limits.nodeMemory() == null
-                ? memory
-                : KubernetesQuantityParser.units(limits.nodeMemory()).orNull();
-        return nodeCpu == null || nodeMemory == null
-                ? Optional.empty()
-                : Optional.of(new ElasticCapacity(cpu, memory, nodeCpu, nodeMemory));
     }
 
     /** Returns the capacity of all nodes together. */

@@ -1,10 +1,10 @@
 package io.qonnect.planner.capacity;
 
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.quantity.ElasticCapacityParser;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.NodeReport;
 import java.util.Map;
@@ -40,7 +40,8 @@ public final class CapacityLedger {
     public boolean applyRegistration(String cluster, @Nullable ClusterRegistration registration) {
         ClusterCapacity clusterCapacity = capacityOf(cluster);
         FreeCapacity before = clusterCapacity.free();
-        clusterCapacity.setMaxCapacity(ElasticCapacity.declaredBy(registration).orElse(null));
+        clusterCapacity.setMaxCapacity(
+                ElasticCapacityParser.declaredBy(registration).orElse(null));
         return clusterCapacity.free().isMoreThan(before);
     }
 

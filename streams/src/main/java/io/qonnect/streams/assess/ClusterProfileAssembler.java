@@ -4,10 +4,10 @@ import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.quantity.ElasticCapacityParser;
 import io.qonnect.kb.reading.FactConverter;
 import io.qonnect.kb.report.ClusterCapacityCalculator;
 import io.qonnect.kb.report.Heartbeat;
@@ -38,7 +38,7 @@ final class ClusterProfileAssembler {
         ClusterRegistration registration = state.registration();
         List<NodeReport> counted = ClusterCapacityCalculator.usableNodes(state.nodes());
         Capacity capacity = ClusterCapacityCalculator.of(
-                counted, ElasticCapacity.declaredBy(registration).orElse(null));
+                counted, ElasticCapacityParser.declaredBy(registration).orElse(null));
         ClusterMetricAggregator fold =
                 new ClusterMetricAggregator(registration, counted, capacity, state.measuredAreStale());
         ClusterProfile sent = state.lastPublished();

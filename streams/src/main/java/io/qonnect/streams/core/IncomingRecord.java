@@ -68,11 +68,6 @@ public final class IncomingRecord {
         return change;
     }
 
-    /** Returns a copy that says whether a release of QONNECT without {@code spread} wrote the record. */
-    public IncomingRecord writtenByEarlierRelease(boolean earlier) {
-        return new IncomingRecord(topic, partition, offset, key, value, change, at, earlier);
-    }
-
     public boolean isOfEarlierRelease() {
         return ofEarlierRelease;
     }

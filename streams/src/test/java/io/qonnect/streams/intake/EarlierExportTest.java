@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
@@ -84,13 +85,15 @@ class EarlierExportTest {
     }
 
     private String send(@Nullable String value, boolean earlierRelease) {
-        IncomingRecord record = IncomingRecord.withoutHeaders(
-                        Topics.SPECS,
-                        0,
-                        inbox.size(),
-                        "shop".getBytes(StandardCharsets.UTF_8),
-                        value == null ? null : value.getBytes(StandardCharsets.UTF_8))
-                .writtenByEarlierRelease(earlierRelease);
+        IncomingRecord record = new IncomingRecord(
+                Topics.SPECS,
+                0,
+                inbox.size(),
+                "shop".getBytes(StandardCharsets.UTF_8),
+                value == null ? null : value.getBytes(StandardCharsets.UTF_8),
+                ChangeHeaders.NONE,
+                null,
+                earlierRelease);
         inbox.add(record);
         return verdict(core.spec(record));
     }

@@ -1,12 +1,12 @@
 package io.qonnect.client.dryrun.simulation;
 
 import io.qonnect.kb.cluster.Capacity;
-import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.quantity.ElasticCapacityParser;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -66,7 +66,7 @@ final class SimulatedAgent {
                         .flatMap(report -> Stream.ofNullable(report.node()))
                         .filter(NodeReport::present)
                         .toList(),
-                ElasticCapacity.declaredBy(cluster.registration()).orElse(null));
+                ElasticCapacityParser.declaredBy(cluster.registration()).orElse(null));
         heard = (cluster.profile() != null && cluster.profile().ready())
                 || lastHeard.isAfter(now.minus(SimulatedClockLead.USUALLY_LOST_AFTER));
     }

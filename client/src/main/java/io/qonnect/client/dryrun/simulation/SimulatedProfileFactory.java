@@ -6,6 +6,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.kb.quantity.ElasticCapacityParser;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +27,7 @@ final class SimulatedProfileFactory {
         }
         labels.putAll(next.labels());
         Capacity previousCapacity = original.capacity();
-        ElasticCapacity growth = ElasticCapacity.declaredBy(next)
+        ElasticCapacity growth = ElasticCapacityParser.declaredBy(next)
                 .map(maxCapacity -> maxCapacity.minus(previousCapacity.allocatable()))
                 .orElse(null);
         return new ClusterProfile(
