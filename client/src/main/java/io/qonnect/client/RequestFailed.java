@@ -1,6 +1,8 @@
 package io.qonnect.client;
 
+import io.qonnect.kb.text.Phrases;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a command or API request fails. The message is written for the user, and {@link Kind} says whether
@@ -19,17 +21,19 @@ public final class RequestFailed extends RuntimeException {
     }
 
     private final Kind kind;
+    private final @Nullable String reason;
     private final transient List<String> sentences;
 
-    private RequestFailed(Kind kind, List<String> sentences) {
+    private RequestFailed(Kind kind, List<String> sentences, @Nullable String reason) {
         super(String.join(" ", sentences), null, false, false);
         this.kind = kind;
+        this.reason = reason;
         this.sentences = List.copyOf(sentences);
     }
 
     /** Creates the failure for invalid input. */
     public static RequestFailed refused(List<String> problems) {
-        return new RequestFailed(Kind.Refused, problems);
+        return new RequestFailed(Kind.Refused, problems, null);
     }
 
     public static RequestFailed refused(String problem) {
@@ -38,22 +42,22 @@ public final class RequestFailed extends RuntimeException {
 
     /** Creates the failure for wrong arguments. */
     public static RequestFailed usage(String sentence) {
-        return new RequestFailed(Kind.Usage, List.of(sentence));
+        return new RequestFailed(Kind.Usage, List.of(sentence), null);
     }
 
     /** Creates the failure for a request that is known to have changed nothing. */
     public static RequestFailed notAccepted(String sentence) {
-        return new RequestFailed(Kind.NotAccepted, List.of(sentence));
+        return new RequestFailed(Kind.NotAccepted, List.of(sentence), null);
     }
 
     /** Creates the failure for a request that is known to have changed nothing, with a message of several sentences. */
     public static RequestFailed notAccepted(List<String> sentences) {
-        return new RequestFailed(Kind.NotAccepted, sentences);
+        return new RequestFailed(Kind.NotAccepted, sentences, null);
     }
 
     /** Creates the failure for a request whose outcome is not known: the change may have been made. */
     public static RequestFailed unknown(String sentence) {
-        return new RequestFailed(Kind.Unknown, List.of(sentence));
+        return new RequestFailed(Kind.Unknown, List.of(sentence), null);
     }
 
     public Kind kind() {
@@ -63,5 +67,15 @@ public final class RequestFailed extends RuntimeException {
     /** Returns the message, one sentence per line. */
     public List<String> sentences() {
         return sentences;
+    }
+
+    /** Returns this failure with its bare cause, for a caller that names the place and the remedy itself. */
+    public RequestFailed because(String cause) {
+        return new RequestFailed(kind, sentences, cause);
+    }
+
+    /** Returns the bare cause, or else the whole message, without a full stop. */
+    public String reason() {
+        return reason == null ? Phrases.clause(String.join(" ", sentences)) : reason;
     }
 }

@@ -3,6 +3,7 @@ package io.qonnect.admission.application;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.LabelSyntax;
 import io.qonnect.kb.problem.SafeText;
+import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +46,7 @@ public record ApplicationLabels(Map<String, String> kept, List<String> ignored) 
             return Optional.empty();
         }
         return Optional.of("Left out of metadata.labels: "
-                + String.join(
-                        ", ",
-                        ignored.stream().limit(MAX_NAMED).map(SafeText::quoted).toList())
-                + (ignored.size() > MAX_NAMED ? " and " + (ignored.size() - MAX_NAMED) + " more" : "")
+                + Phrases.firstOf(ignored.stream().map(SafeText::quoted).toList(), MAX_NAMED)
                 + ". An application has up to " + MAX_LABELS
                 + " labels, and a value or a key without its domain has at most "
                 + LabelSyntax.WORD_RULE + ".");

@@ -7,6 +7,7 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.application.manifest.ToolMarks.Effect;
 import io.qonnect.kb.application.manifest.ToolMarks.Mark;
+import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,6 @@ public final class HookFilter {
     }
 
     private static String names(List<String> names) {
-        String first = String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())));
-        return first + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+        return Phrases.firstOf(names, MAX_NAMED);
     }
 }

@@ -15,8 +15,8 @@ import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.text.Phrases;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,8 +111,7 @@ final class ComponentReportFactory {
 
     /** Returns the names of claims as text for people. */
     static String names(List<String> claims) {
-        String names = claims.stream().limit(MAX_NAMED_CLAIMS).collect(Collectors.joining(", "));
-        return names + (claims.size() > MAX_NAMED_CLAIMS ? " and " + (claims.size() - MAX_NAMED_CLAIMS) + " more" : "");
+        return Phrases.firstOf(claims, MAX_NAMED_CLAIMS);
     }
 
     /**

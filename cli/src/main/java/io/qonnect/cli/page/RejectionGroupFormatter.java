@@ -3,11 +3,11 @@ package io.qonnect.cli.page;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.qos.explain.RejectionKind;
 import io.qonnect.qos.explain.RejectionSummary;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -19,21 +19,18 @@ final class RejectionGroupFormatter {
     private RejectionGroupFormatter() {}
 
     static List<String> lines(ComponentScores scores) {
-        return lines(scores, group -> Optional.empty());
+        return lines(scores, kind -> "");
     }
 
     /**
      * Returns the lines with advice.
      *
-     * @param remedy what would open the clusters of a group to the component
+     * @param remedy the end of a line, which says what would open the clusters of a group to the component
      */
-    static List<String> lines(ComponentScores scores, Function<RejectionSummary.Group, Optional<String>> remedy) {
+    static List<String> lines(ComponentScores scores, Function<RejectionKind, String> remedy) {
         List<String> lines = new ArrayList<>();
         for (RejectionSummary.Group group : RejectionSummary.of(scores).groups()) {
-            lines.add(group.text() + names(group) + "."
-                    + remedy.apply(group)
-                            .map(text -> " To change that: " + text + ".")
-                            .orElse(""));
+            lines.add(group.text() + names(group) + "." + remedy.apply(RejectionKind.of(group.code())));
             if (RejectionKind.of(group.code()).hasDetails()) {
                 group.examples().stream()
                         .limit(MAX_DETAILS)
@@ -50,6 +47,6 @@ final class RejectionGroupFormatter {
         }
         int unnamed = group.count() - group.examples().size();
         return group.examples().stream().map(ClusterRejection::cluster).collect(Collectors.joining(", ", ": ", ""))
-                + (unnamed > 0 ? " and " + unnamed + " more" : "");
+                + Phrases.andMore(unnamed);
     }
 }

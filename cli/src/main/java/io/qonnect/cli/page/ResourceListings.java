@@ -22,6 +22,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.tenant.Tenant;
+import io.qonnect.kb.text.Phrases;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -287,12 +288,8 @@ public final class ResourceListings {
     }
 
     private static String reason(SourceStatus source) {
-        String unmatched = source.unmatched().isEmpty()
-                ? ""
-                : "Nothing matches " + source.unmatched().get(0)
-                        + (source.unmatched().size() > 1
-                                ? " and " + (source.unmatched().size() - 1) + " more. "
-                                : ". ");
+        String unmatched =
+                source.unmatched().isEmpty() ? "" : "Nothing matches " + Phrases.firstOf(source.unmatched(), 1) + ". ";
         return orDash(DisplayFormatter.plain(unmatched
                         + Stream.concat(Stream.ofNullable(source.problem()), source.ignored().stream())
                                 .collect(Collectors.joining(" ")))

@@ -11,6 +11,7 @@ import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.history.TrafficUse;
 import io.qonnect.kb.history.UsageNotes;
+import io.qonnect.kb.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -177,8 +178,7 @@ final class SavingsBreakdownFormatter {
     }
 
     private static String names(Set<String> names) {
-        String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
-        return names.size() > MAX_NAMES ? first + " and " + (names.size() - MAX_NAMES) + " more" : first;
+        return Phrases.firstOf(names, MAX_NAMES);
     }
 
     static String name(MoveCause cause) {

@@ -1,30 +1,28 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.reason.WaitAdvisor;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppState;
 import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.HoldKind;
 import io.qonnect.client.view.OperationProgress;
-import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.client.view.RolloutStatus;
 import io.qonnect.client.view.ServiceCallLister;
 import io.qonnect.client.view.SlotSentences;
 import io.qonnect.client.view.SpreadStatus;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.qos.explain.RejectionSummary;
-import io.qonnect.qos.filter.RejectionCode;
+import io.qonnect.kb.score.ComponentScores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Lists what an application waits for, and what the user can change to end the wait. */
 final class WaitReasonFormatter {
@@ -174,56 +172,24 @@ final class WaitReasonFormatter {
      * Returns what the user can change so that a Pending component is placed. Usually these are the reasons for which clusters are rejected, each with the change that would end it.
      */
     private List<String> changes(String component) {
-        List<PendingComponent> pending = view.decisionState().decision(application).stream()
-                .flatMap(d -> d.pending().stream())
-                .filter(p -> p.component().equals(component))
-                .toList();
-        if (pending.stream()
-                .anyMatch(p -> PlacementBlockers.awaitsFence(p)
-                        || PlacementBlockers.isPinnedByData(p)
-                        || PlacementBlockers.lacksKey(p)
-                        || PlacementBlockers.withholdsSecrets(p))) {
+        Decision decision = view.decisionState().decision(application).orElseThrow();
+        PendingComponent pending = decision.pending(component);
+        if (pending == null) {
             return List.of();
         }
-        if (pending.stream().anyMatch(p -> p.has(PendingComponent.DATA_MOVE_FAILED))) {
-            return List.of("Remove the cause. To try again at once: "
-                    + commands.of("resume " + DisplayFormatter.app(application)));
+        WaitAdvisor advisor = new WaitAdvisor(decision, pending, view.sheet(application), commands);
+        Optional<ComponentScores> scores = view.sheet(application)
+                .flatMap(sheet -> sheet.component(component))
+                .filter(any -> pending.mainReason().isEmpty());
+        List<String> lines = new ArrayList<>();
+        // the score sheet lacks the reasons that only the lead knows
+        if (scores.filter(known ->
+                        known.reasons().containsKey(advisor.mainRejection().code()))
+                .isEmpty()) {
+            lines.add(advisor.reason().remedy());
         }
-        Optional<HoldKind> hold =
-                pending.stream().flatMap(p -> HoldKind.of(p).stream()).findFirst();
-        if (hold.isPresent()) {
-            return List.of(hold.get().remedy(commands, DisplayFormatter.app(application)));
-        }
-        if (pending.stream().anyMatch(PlacementBlockers::hasExhaustedRetries)) {
-            return List.of("To have it tried again: " + commands.of("resume " + DisplayFormatter.app(application)));
-        }
-        return view.sheet(application)
-                .flatMap(s -> s.component(component))
-                .map(scores -> RejectionGroupFormatter.lines(scores, this::remedy))
-                .orElse(List.of());
-    }
-
-    private Optional<String> remedy(RejectionSummary.Group group) {
-        String cluster =
-                group.examples().isEmpty() ? "CLUSTER" : group.examples().get(0).cluster();
-        return RejectionCode.of(group.code()).map(code -> remedy(code, cluster));
-    }
-
-    private @Nullable String remedy(RejectionCode code, String cluster) {
-        return switch (code) {
-            case TIER_MISMATCH -> "add a tier to the component's tiers";
-            case NOT_IN_AFFINITY -> "widen the component's clusterAffinity";
-            case LABEL_NOT_DECLARED ->
-                "if the label is true, declare it: " + commands.of("set cluster " + cluster + " label.KEY=VALUE");
-            case NOT_NAMED -> "name the cluster in clusterAffinity.clusterNames, or its tier in the component's tiers";
-            case CORDONED -> commands.of("uncordon " + cluster);
-            case NOT_READY -> "bring the agent and the nodes there back";
-            case INSUFFICIENT_CAPACITY -> "make room there, or request less";
-            case CONSTRAINT_VIOLATED -> "loosen the constraint";
-            case VALUE_UNKNOWN ->
-                "publish the value, or declare it: " + commands.of("set cluster " + cluster + " METRIC=VALUE");
-            case NOT_REGISTERED -> commands.of("join " + cluster + " --tier TIER");
-            case PASSED_OVER, ALGORITHM_UNKNOWN -> null;
-        };
+        scores.ifPresent(known -> lines.addAll(RejectionGroupFormatter.lines(
+                known, kind -> " " + advisor.of(kind).remedy())));
+        return lines;
     }
 }

@@ -187,7 +187,7 @@ class AppDescriptionGoldenTest {
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .contains("Only where cost.node is below 0.001 EUR/h.")
                 .contains("details fits nowhere now.\n    3 clusters break a constraint: fog-cost,")
-                .contains("To change that: loosen the constraint.");
+                .contains("Loosen the constraint.");
     }
 
     @Test
@@ -259,7 +259,7 @@ class AppDescriptionGoldenTest {
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS)).endsWith("""
                         Waits for
                           details failed 3 times.
-                            To have it tried again: ./qonnect resume bookinfo
+                            Publish a corrected version, or try the same again: `./qonnect resume bookinfo`.
                         """);
     }
 

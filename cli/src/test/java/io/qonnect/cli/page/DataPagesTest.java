@@ -19,6 +19,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.SpecBuilder;
@@ -97,7 +98,8 @@ class DataPagesTest {
                 null);
         decide(decision -> decision.copies(
                         List.of(working("a", DataTask.Kind.Save), working("b", DataTask.Kind.Restore)))
-                .pending(List.of(PendingComponent.of("db", Map.of(PendingComponent.DATA_MOVING, 1), "db is stopped")))
+                .pending(List.of(
+                        PendingComponent.of("db", Map.of(PendingReason.DATA_MOVING.code(), 1), "db is stopped")))
                 .homes(Map.of("db", "a"))
                 .data(Map.of("db", DataStatus.NONE.withTransfer(move))));
 

@@ -3,6 +3,7 @@ package io.qonnect.client.advice;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.text.Phrases;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,7 @@ final class AdviceWords {
     /** Returns {@code a, b and c}, or {@code a, b, c and 4 more}; never "and 1 more". */
     static String and(List<String> names) {
         if (names.size() > MAX_NAMES + 1) {
-            return String.join(", ", names.subList(0, MAX_NAMES)) + " and " + (names.size() - MAX_NAMES) + " more";
+            return Phrases.firstOf(names, MAX_NAMES);
         }
         return names.size() < 2
                 ? String.join("", names)

@@ -7,6 +7,7 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.seal.SealingStatus;
+import io.qonnect.kb.text.Phrases;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +56,7 @@ public final class RestoreKeyCheck {
         if (missing.isEmpty()) {
             return;
         }
-        String more = missing.size() > MAX_NAMED ? " and " + (missing.size() - MAX_NAMED) + " more" : "";
+        String more = Phrases.andMore(missing.size() - MAX_NAMED);
         throw RequestFailed.notAccepted(
                 List.of(
                         "The backup needs " + KeyUsage.names(union(missing.values())) + " for the Secrets of "

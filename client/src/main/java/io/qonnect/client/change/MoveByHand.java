@@ -166,7 +166,9 @@ public record MoveByHand(
                     : OperationProgress.of(
                             data.awaitsRetry(null)
                                     ? OperationProgress.Outcome.Waiting
-                                    : OperationProgress.Outcome.Pending,
+                                    : data.needsResume()
+                                            ? OperationProgress.Outcome.LeftAlone
+                                            : OperationProgress.Outcome.Pending,
                             List.of(failure));
         }
         return cluster == null || chosen.contains(cluster)

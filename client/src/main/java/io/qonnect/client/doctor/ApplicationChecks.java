@@ -7,7 +7,7 @@ import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
@@ -39,9 +39,9 @@ final class ApplicationChecks {
         // nowhere
         Stream<Finding> pending = decision.pending().stream()
                 .filter(one -> one.component().equals(component)
-                        && !one.has(PendingComponent.SPREAD_AWAITED)
+                        && !one.has(PendingReason.SPREAD_AWAITED)
                         && !one.awaitsDataMove()
-                        && !one.has(PendingComponent.DATA_MOVE_FAILED)
+                        && !one.has(PendingReason.DATA_MOVE_FAILED)
                         && !(one.slot().isSite() && runs))
                 .limit(1)
                 .map(one -> PendingChecks.of(snapshot, decision, one));

@@ -8,6 +8,7 @@ import io.qonnect.client.view.ClaimStatus;
 import io.qonnect.client.view.PauseProgress;
 import io.qonnect.client.view.PlacementRisk;
 import io.qonnect.client.view.UndoneWork;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.Pause;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,54 +81,20 @@ final class ApplicationStatusChecks {
 
     private static Finding risk(String app, PlacementRisk risk) {
         String found = app + ": " + risk.message();
+        String component = app + "/" + risk.component();
+        Finding finding = Finding.warning(
+                Area.applications, found, risk.kind().remedy(), risk.kind().runbook());
         return switch (risk.kind()) {
-            case UnlistedClaim ->
-                Finding.warning(
-                        Area.applications,
-                        found,
-                        "Publish it again, so that it waits for its data. If the claim is `SameEverywhere` or `Disposable`, say so under `spec.claims`.",
-                        RunbookEntry.UNLISTED_CLAIM);
-            case ClaimElsewhere ->
-                Finding.warning(
-                        Area.applications,
-                        found,
-                        "Allow both components in one cluster, and publish it again. If the claim is `SameEverywhere`, say so under `spec.claims`.",
-                        RunbookEntry.CLAIM_ELSEWHERE);
-            case DataCannotMove ->
-                Finding.warning(
-                        Area.applications,
-                        found,
-                        "Remove the cause before its cluster has to be drained.",
-                        RunbookEntry.DATA_CANNOT_MOVE);
-            case ForeignClaimUser ->
-                Finding.warning(
-                        Area.applications,
-                        found,
-                        "Publish both applications with that change, or let the workload use a Service instead of the claim.",
-                        RunbookEntry.FOREIGN_CLAIM_USER);
             case UndeclaredCopy ->
-                Finding.warning(
-                                Area.applications,
-                                app + "/" + risk.component() + " also runs in "
-                                        + risk.object().substring(risk.object().indexOf('/') + 1)
-                                        + ", which must not get its Secrets.",
-                                "If it is not yours or not needed there, exclude that cluster under the component's `clusterAffinity`. If that cluster has the data, name only that one.",
-                                RunbookEntry.SECRETS_WITHHELD)
-                        .withDetail(found);
+                finding.withDetail(found)
+                        .withFound(component + " also runs in " + ObjectIds.name(risk.object())
+                                + ", which must not get its Secrets.");
             case UndeclaredLabel ->
-                Finding.warning(
-                                Area.applications,
-                                app + "/" + risk.component()
-                                        + " has Secrets, and its cluster is allowed only by a label that the cluster claims for itself.",
-                                "If the label is true, declare it with `set cluster NAME label.KEY=VALUE`. If not, exclude the cluster and change the Secrets.",
-                                RunbookEntry.UNDECLARED_LABEL)
-                        .withDetail(found);
-            case PolicyElsewhere ->
-                Finding.warning(
-                        Area.applications,
-                        found,
-                        "Publish it again; the object then goes where the pods run.",
-                        RunbookEntry.POLICY_ELSEWHERE);
+                finding.withDetail(found)
+                        .withFound(
+                                component
+                                        + " has Secrets, and its cluster is allowed only by a label that the cluster claims for itself.");
+            default -> finding;
         };
     }
 }

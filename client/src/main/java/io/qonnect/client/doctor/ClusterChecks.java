@@ -9,6 +9,7 @@ import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.status.SiteClusters;
 import java.time.Duration;
 import java.time.Instant;
@@ -178,9 +179,7 @@ final class ClusterChecks {
 
     private static String reason(ClusterStatus cluster) {
         String reason = cluster.reason();
-        return reason == null
-                ? "no reason is given."
-                : DisplayFormatter.plain(reason.endsWith(".") ? reason : reason + ".");
+        return reason == null ? "no reason is given." : DisplayFormatter.plain(Phrases.sentence(reason));
     }
 
     /** Says what to do about a lost or revoked cluster. */

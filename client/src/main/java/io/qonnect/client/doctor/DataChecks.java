@@ -1,6 +1,8 @@
 package io.qonnect.client.doctor;
 
 import io.qonnect.client.reason.RunbookEntry;
+import io.qonnect.client.reason.WaitAdvisor;
+import io.qonnect.client.reason.WaitReason;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.kb.data.Transfer;
@@ -69,12 +71,9 @@ final class DataChecks {
     }
 
     private Optional<Finding> failedMove() {
+        WaitReason reason = WaitAdvisor.ofFailedMove(app, data.home(), snapshot.commands());
         return Optional.ofNullable(data.failure())
-                .map(failure -> warning(
-                                "could not move with its data, which stays in " + data.home(),
-                                "Remove the cause. To try again at once: `"
-                                        + snapshot.commands().of("resume " + app) + "`.",
-                                RunbookEntry.DATA_MOVE_FAILED)
+                .map(failure -> warning(reason.summary(), reason.remedy(), reason.runbook())
                         .withHarm(Harm.atRisk)
                         .withDetail(failure + ".")
                         .withRemedies(new Remedy(Remedy.Kind.retry, Subject.of(key.application()))));

@@ -217,6 +217,6 @@ final class HealthChecks {
     }
 
     private static String reason(Health health, String otherwise) {
-        return OutageSentences.clause(Objects.requireNonNullElse(health.reason(), otherwise));
+        return DisplayFormatter.clause(Objects.requireNonNullElse(health.reason(), otherwise));
     }
 }

@@ -135,7 +135,7 @@ final class IncidentChecks {
                 down.application(),
                 down.component(),
                 outage.map(Outage::since).orElse(incident.silentSince()),
-                OutageSentences.clause(down.why()),
+                DisplayFormatter.clause(down.why()),
                 inDoubt);
     }
 
@@ -222,7 +222,7 @@ final class IncidentChecks {
         String arguments = action.command();
         return arguments == null
                 ? action.text()
-                : OutageSentences.clause(action.text()) + " (`"
+                : DisplayFormatter.clause(action.text()) + " (`"
                         + snapshot.commands().of(arguments) + "`).";
     }
 

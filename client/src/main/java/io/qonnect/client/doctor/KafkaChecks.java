@@ -3,6 +3,7 @@ package io.qonnect.client.doctor;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.kb.topic.TopicCheck;
 import io.qonnect.kb.topic.TopicFinding;
 import java.time.Instant;
@@ -96,9 +97,7 @@ final class KafkaChecks {
                     .withDetail(
                             "`auto.create.topics.enable` must be false. `qonnect acls operator --broker-settings` prints the permission.");
         }
-        String places = where.size() <= MAX_LISTED
-                ? String.join(", ", where)
-                : String.join(", ", where.subList(0, MAX_LISTED)) + " and " + (where.size() - MAX_LISTED) + " more";
+        String places = Phrases.firstOf(where, MAX_LISTED);
         if (what.setting().equals("existence") && what.severity() == TopicFinding.Severity.Warning) {
             return finding(
                             what,

@@ -1,7 +1,7 @@
 package io.qonnect.client.doctor;
 
+import io.qonnect.kb.text.Phrases;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Shortens lists of names for the sentence of a finding. */
 final class NameList {
@@ -10,7 +10,6 @@ final class NameList {
     private NameList() {}
 
     static String of(List<String> names) {
-        String more = names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "";
-        return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", ")) + more;
+        return Phrases.firstOf(names, MAX_NAMED);
     }
 }

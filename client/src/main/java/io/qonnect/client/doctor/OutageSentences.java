@@ -43,11 +43,6 @@ final class OutageSentences {
                 .min(Comparator.naturalOrder());
     }
 
-    /** Returns a message as a clause: without control characters and without its full stop. */
-    static String clause(String message) {
-        return DisplayFormatter.plain(message).replaceFirst("\\.$", "");
-    }
-
     /** Joins names as in "a, b and c". */
     static String list(List<String> names) {
         int last = names.size() - 1;

@@ -3,6 +3,7 @@ package io.qonnect.client.doctor;
 import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.keys.KeyUsage;
 import io.qonnect.client.reason.RunbookEntry;
+import io.qonnect.client.reason.WaitAdvisor;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.application.Wish;
@@ -21,10 +22,6 @@ import java.util.stream.Stream;
 
 /** Checks that a federation which seals Secrets has its keys, and processes that can use them. Other federations get no finding. */
 final class SealingChecks {
-    static final String IMPORT_KEYS =
-            "Put the saved keys back where leads and Streams read them, with `keys import`. No restart is needed.";
-    static final String UPGRADE_AGENTS =
-            "Upgrade the agents that have no key. If one is up to date, its log says why it cannot store its key.";
 
     /** How long Intake may take to convert the stored applications after sealing was turned on or undone. */
     private static final Duration CONVERSION_TIME = Duration.ofMinutes(5);
@@ -90,7 +87,7 @@ final class SealingChecks {
                 .map(problem -> Finding.problem(
                                 Area.scoring,
                                 "Streams lacks the keys of the federation, or its setting for sealing is off.",
-                                "Turn the setting on if it is off. " + IMPORT_KEYS,
+                                "Turn the setting on if it is off. " + WaitAdvisor.IMPORT_KEYS,
                                 RunbookEntry.SEALING_TROUBLE)
                         .withDetail(DisplayFormatter.plain(problem)));
     }
@@ -104,7 +101,8 @@ final class SealingChecks {
                         Area.scoring,
                         "The federation lacks " + KeyUsage.names(missing.keySet()) + ", so the Secrets of " + names
                                 + " do not open.",
-                        IMPORT_KEYS + " If they are lost, publish these applications with their values again.",
+                        WaitAdvisor.IMPORT_KEYS
+                                + " If they are lost, publish these applications with their values again.",
                         RunbookEntry.KEY_MISSING));
     }
 
@@ -179,7 +177,7 @@ final class SealingChecks {
                                 Area.clusters,
                                 "No component with Secrets can start or change in " + NameList.of(clusters)
                                         + ", where the agent has no key.",
-                                UPGRADE_AGENTS,
+                                WaitAdvisor.UPGRADE_AGENTS,
                                 RunbookEntry.NO_AGENT_KEY)
                         .withHarm(Harm.atRisk)
                         .withSubjects(Subject.clusters(clusters)));

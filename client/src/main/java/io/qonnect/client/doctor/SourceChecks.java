@@ -6,6 +6,7 @@ import io.qonnect.client.source.SourceStatus;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,7 @@ final class SourceChecks {
                                 Area.signals,
                                 name + reach
                                         + (source.state() == SourceStatus.State.Silent ? " is silent" : " failed" + age)
-                                        + ": " + source.problem().replaceFirst("\\.$", "") + ".",
+                                        + ": " + Phrases.sentence(source.problem()),
                                 "Repair the source. Its earlier values hold until their end.",
                                 RunbookEntry.SOURCE_SILENT)
                         .withSubjects(Subject.source(source.source())));
@@ -79,7 +80,6 @@ final class SourceChecks {
 
     /** Joins the first few names, and counts the others. */
     static String some(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
-                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+        return Phrases.firstOf(names, MAX_NAMED);
     }
 }

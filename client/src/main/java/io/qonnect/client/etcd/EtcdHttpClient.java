@@ -166,13 +166,14 @@ public final class EtcdHttpClient {
             if (response.statusCode() == 200) {
                 return Json.mapper().readTree(response.body());
             }
-            throw RequestFailed.notAccepted(
-                    "etcd at " + endpoint + " answers " + response.statusCode() + " to " + path + ".");
+            String answer = "answers " + response.statusCode() + " to " + path;
+            throw RequestFailed.notAccepted("etcd at " + endpoint + " " + answer + ".")
+                    .because(answer);
         } catch (IOException | IllegalArgumentException e) {
             String sentence = "etcd at " + endpoint + " does not answer: " + reason(e) + ".";
             throw writes
                     ? RequestFailed.unknown(sentence + " Whether it was written is not known; run the same again.")
-                    : RequestFailed.notAccepted(sentence + " Check --etcd.");
+                    : RequestFailed.notAccepted(sentence + " Check --etcd.").because(reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw RequestFailed.unknown("Interrupted while etcd was asked.");

@@ -46,7 +46,7 @@ public final class EtcdInspector {
                                     entry.path("create_revision").asLong()),
                     ifAllowed(() -> gateway.children(LeaderElectionKeys.standbys(systemId)), Map.of()));
         } catch (RequestFailed e) {
-            return DiagnosisInput.Etcd.unreachable(endpoint, reason(e, endpoint));
+            return DiagnosisInput.Etcd.unreachable(endpoint, e.reason());
         }
     }
 
@@ -81,14 +81,5 @@ public final class EtcdInspector {
         } catch (NumberFormatException e) {
             return 0;
         }
-    }
-
-    private static String reason(RequestFailed e, String endpoint) {
-        String text = e.sentences().get(0);
-        String head = "etcd at " + endpoint + " ";
-        String rest = text.startsWith(head) ? text.substring(head.length()) : text;
-        return rest.replace(" Check --etcd.", "")
-                .replaceFirst("^does not answer: ", "")
-                .replaceFirst("\\.$", "");
     }
 }

@@ -4,10 +4,10 @@ import io.qonnect.client.incident.Incident.Action;
 import io.qonnect.client.incident.Incident.Action.Kind;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PlacementBlockers;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.FencingDelayCalculator;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.qos.explain.RejectionKind;
@@ -79,7 +79,7 @@ final class IncidentActionFinder {
         if (pending == null) {
             return List.of();
         }
-        if (PlacementBlockers.hasExhaustedRetries(pending) || pending.has(RejectionKind.FAILED.code())) {
+        if (pending.has(PendingReason.REPEATEDLY_FAILED) || pending.has(RejectionKind.FAILED.code())) {
             Remedy retry = new Remedy(
                     Kind.Retry,
                     "Once the cause of the failed start is mended, try %s again.",
@@ -88,7 +88,7 @@ final class IncidentActionFinder {
                     "resume " + DisplayFormatter.app(application));
             return Stream.concat(Stream.of(retry), openings(victim, pending)).toList();
         }
-        if (PlacementBlockers.isPinnedByData(pending) || PlacementBlockers.awaitsFence(pending)) {
+        if (pending.has(PendingReason.DATA_KEPT) || pending.has(PendingReason.FENCE_AWAITED)) {
             String cluster = victim.cluster();
             return awaitsCluster(victim)
                     ? List.of(new Remedy(
@@ -116,7 +116,7 @@ final class IncidentActionFinder {
         if (!victim.lost() || pending == null) {
             return !victim.lost();
         }
-        return !PlacementBlockers.awaitsFence(pending) || !isFencedSoon(victim);
+        return !pending.has(PendingReason.FENCE_AWAITED) || !isFencedSoon(victim);
     }
 
     /** Whether the watchdog of a silent cluster stops an exclusive component, so that the lead replaces it unaided. */
@@ -138,7 +138,7 @@ final class IncidentActionFinder {
         List<Victim> pinned = awaiting.stream()
                 .filter(victim -> Optional.ofNullable(
                                 victim.decision().pending(victim.key().component()))
-                        .filter(PlacementBlockers::isPinnedByData)
+                        .filter(one -> one.has(PendingReason.DATA_KEPT))
                         .isPresent())
                 .toList();
         String check = clusters.size() > 1

@@ -3,6 +3,7 @@ package io.qonnect.client.kafka;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.problem.SafeText;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.List;
@@ -147,7 +148,7 @@ public final class AgentUserCheck {
     static String reason(@Nullable Throwable cause) {
         return cause == null || cause.getMessage() == null
                 ? "no reason given"
-                : SafeText.plain(cause.getMessage(), 200).replaceFirst("\\.$", "");
+                : Phrases.clause(SafeText.plain(cause.getMessage(), 200));
     }
 
     static RequestFailed interrupted() {

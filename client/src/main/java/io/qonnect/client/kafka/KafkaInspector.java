@@ -4,6 +4,7 @@ import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.TopicAdmin;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -130,6 +131,6 @@ public final class KafkaInspector {
         String message = e.getMessage();
         String first = message == null ? "" : message.lines().findFirst().orElse("");
         String text = first.isEmpty() ? e.getClass().getSimpleName() : first;
-        return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+        return Phrases.clause(text);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.client.publish.rendering.ManifestObjects;
 import io.qonnect.kb.problem.SafeText;
+import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ final class NamespaceRewriter {
     private static String names(List<String> objects) {
         int more = objects.size() - MAX_NAMES;
         String names = String.join(", ", objects.subList(0, Math.min(MAX_NAMES, objects.size())));
-        return SafeText.plain(names) + (more > 0 ? " and " + more + " more" : "");
+        return SafeText.plain(names) + Phrases.andMore(more);
     }
 
     private static boolean isNamespace(LocatedValue object) {

@@ -2,6 +2,7 @@ package io.qonnect.client.reason;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.qos.explain.RejectionKind;
@@ -27,13 +28,13 @@ public enum RunbookEntry {
     DELETION_HELD(EventReasons.DELETION_HELD),
     EPOCH_FLOOR(EventReasons.EPOCH_FLOOR),
     ETCD_ALARM("etcd has an alarm"),
-    FENCE_AWAITED(PendingComponent.FENCE_AWAITED),
-    IN_FORCE(PendingComponent.IN_FORCE),
+    FENCE_AWAITED(PendingReason.FENCE_AWAITED.code()),
+    IN_FORCE(PendingReason.IN_FORCE.code()),
     INBOX_BEHIND(EventReasons.INBOX_BEHIND),
     INVENTORY_UNREADABLE("InventoryUnreadable"),
-    JOB_RUNS(PendingComponent.JOB_RUNS),
+    JOB_RUNS(PendingReason.JOB_RUNS.code()),
     KAFKA_SET_UP("Kafka is not set up as it must be"),
-    KEY_MISSING(PendingComponent.KEY_MISSING),
+    KEY_MISSING(PendingReason.KEY_MISSING.code()),
     KIND_NOT_SERVED("KindNotServed"),
     LINK_KEPT("A link is kept without consent"),
     LOG_BEHIND("LogBehind"),
@@ -52,7 +53,8 @@ public enum RunbookEntry {
     OPEN_LOAD_BALANCERS("Load balancers are open to anybody"),
     NO_AGENT_KEY(PendingComponent.NO_AGENT_KEY),
     NOT_CONVERTED("Secrets are not stored as the setting says"),
-    PAUSED(PendingComponent.PAUSED),
+    PAUSED(PendingReason.PAUSED.code()),
+    PLANNED_WAIT("A component waits as planned"),
     POLICY_ELSEWHERE("PolicyElsewhere"),
     QUOTA_NOT_ENFORCED("A quota is not enforced"),
     READING_REFUSED(EventReasons.READING_REFUSED),
@@ -60,10 +62,10 @@ public enum RunbookEntry {
     SOURCE_UNMATCHED("A source reaches no cluster"),
     VALUES_NOT_COMPARABLE("Values cannot be compared"),
     RECORD_UNREADABLE(EventReasons.RECORD_UNREADABLE),
-    REPEATEDLY_FAILED(PendingComponent.REPEATEDLY_FAILED),
-    DATA_KEPT(PendingComponent.DATA_KEPT),
+    REPEATEDLY_FAILED(PendingReason.REPEATEDLY_FAILED.code()),
+    DATA_KEPT(PendingReason.DATA_KEPT.code()),
     DATA_LOST("DataLost"),
-    DATA_MOVE_FAILED(PendingComponent.DATA_MOVE_FAILED),
+    DATA_MOVE_FAILED(PendingReason.DATA_MOVE_FAILED.code()),
     DATA_CANNOT_MOVE("DataCannotMove"),
     FOREIGN_CLAIM_USER("ForeignClaimUser"),
     DATA_NOT_CURRENT(ComponentReport.DATA_NOT_CURRENT),
@@ -79,7 +81,7 @@ public enum RunbookEntry {
     SITES_FAIL("A spread component fails in some clusters"),
     TOO_FEW_CLUSTERS("Too few clusters"),
     SEALING_TROUBLE(EventReasons.SEALING_TROUBLE),
-    SECRETS_WITHHELD(PendingComponent.SECRETS_WITHHELD),
+    SECRETS_WITHHELD(PendingReason.SECRETS_WITHHELD.code()),
     SPEC_REFUSED(EventReasons.SPEC_REFUSED),
     TENANT_QUOTA(ComponentReport.TENANT_QUOTA),
     TERMINATING("Terminating"),

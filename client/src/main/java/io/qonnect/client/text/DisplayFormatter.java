@@ -3,6 +3,7 @@ package io.qonnect.client.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.text.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -60,6 +61,11 @@ public final class DisplayFormatter {
         return safe.toString();
     }
 
+    /** Returns a message from another source as a clause: {@link #plain}, and without its full stop. */
+    public static String clause(String message) {
+        return Phrases.clause(plain(message));
+    }
+
     /** Returns indented JSON with a final line break. */
     public static String json(Object value) {
         JsonNode tree = Json.mapper().valueToTree(value);
@@ -83,7 +89,6 @@ public final class DisplayFormatter {
 
     /** Formats the first of many names, such as {@code a, b, c, d, e and 4 more}. */
     public static String firstNames(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size())))
-                + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+        return Phrases.firstOf(names, MAX_NAMED);
     }
 }

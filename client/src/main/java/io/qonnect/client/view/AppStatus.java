@@ -122,9 +122,7 @@ public record AppStatus(
                 .ifPresent(one -> troubles.add("roll-out: " + one.describe()));
         for (ComponentStatus component : components) {
             Optional.ofNullable(component.spread()).ifPresent(summary -> spread.put(component.component(), summary));
-            troubles.addAll(component.issues(decision.map(d -> d.pending(component.component()))
-                    .filter(p -> p.wording() == 0)
-                    .isPresent()));
+            troubles.addAll(component.issues());
         }
         troubles.addAll(failures);
         return new AppStatus(

@@ -4,11 +4,13 @@ import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentStatus.CopyStatus;
+import io.qonnect.client.view.DrainStep.Stage;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.qos.explain.RejectionSummary;
 import java.util.ArrayList;
@@ -85,7 +87,7 @@ public final class ClusterDrainStatus {
                         || (e.copy.state() == CopyState.Stranded
                                 && (e.copy.lastReport() != null
                                         || pending(e)
-                                                .filter(PlacementBlockers::isPinnedByData)
+                                                .filter(one -> one.has(PendingReason.DATA_KEPT))
                                                 .isPresent())));
     }
 
@@ -148,7 +150,7 @@ public final class ClusterDrainStatus {
                             .toList());
         }
         List<String> sentences =
-                new ArrayList<>(entries.stream().map(this::drainProgress).toList());
+                new ArrayList<>(steps().stream().map(DrainStep::text).toList());
         if (entries.isEmpty()) {
             sentences.add(cluster + " is not empty: nothing runs there any more, but data is there");
         }
@@ -188,7 +190,7 @@ public final class ClusterDrainStatus {
      */
     private Optional<String> awaitedJob(PlacedCopy entry) {
         return pending(entry)
-                .filter(p -> p.has(PendingComponent.JOB_RUNS))
+                .filter(p -> p.has(PendingReason.JOB_RUNS))
                 .map(p -> DisplayFormatter.plain(p.message()))
                 .or(() -> view.report(cluster, entry.application.component(entry.copy.component()))
                         .flatMap(report -> ComponentStatus.awaitedJobs(entry.copy, report))
@@ -199,7 +201,7 @@ public final class ClusterDrainStatus {
      * Whether the copy does not leave by itself: no other cluster can take it, or a hold lasts until somebody ends it.
      */
     private boolean stuck(PlacedCopy entry) {
-        String why = pending(entry).map(PendingComponent::message).orElse(null);
+        PendingComponent why = pending(entry).orElse(null);
         if (data(entry).filter(data -> data.moves() || data.awaitsRetry(why)).isPresent()) {
             return false;
         }
@@ -211,7 +213,7 @@ public final class ClusterDrainStatus {
         }
         return (entry.copy.state().runs() || holdsData(entry))
                 && !entry.decision.deleted()
-                && pending(entry).filter(p -> !p.has(PendingComponent.JOB_RUNS)).isPresent()
+                && pending(entry).filter(p -> !p.has(PendingReason.JOB_RUNS)).isPresent()
                 && target(entry).map(cluster::equals).orElse(true);
     }
 
@@ -224,53 +226,45 @@ public final class ClusterDrainStatus {
         return ComponentDataStatus.of(view, entry.application.component(entry.copy.component()));
     }
 
-    private String drainProgress(PlacedCopy entry) {
-        return data(entry)
-                .flatMap(data -> DataDrainSentences.ofCopy(view, entry.copy, data, pending(entry), ready()))
-                .map(clause -> entry.name() + " " + clause)
-                .orElseGet(() -> copyProgress(entry));
+    /** Returns what a drain waits for of each copy. */
+    List<DrainStep> steps() {
+        return entries.stream()
+                .map(entry -> data(entry)
+                        .flatMap(data -> DataDrainSentences.ofCopy(view, entry.copy, data, pending(entry), ready()))
+                        .map(clause -> new DrainStep(entry.name(), Stage.WithData, clause))
+                        .orElseGet(() -> step(entry)))
+                .toList();
     }
 
-    private String copyProgress(PlacedCopy entry) {
+    private DrainStep step(PlacedCopy entry) {
+        String name = entry.name();
         if (entry.copy.state() == CopyState.Retired) {
-            return entry.name()
-                    + (ready()
-                            ? " is being removed" + reasonText(entry)
-                            : " is still to be removed: the cluster is not ready");
+            return ready()
+                    ? new DrainStep(name, Stage.Removing, reasonText(entry))
+                    : new DrainStep(name, Stage.NotReady, "");
         }
         if (entry.copy.slot().isSite()) {
-            return entry.name()
-                    + (stuck(entry)
-                            ? " is held: its application is paused"
-                            : " is stopped there, and starts nowhere else");
+            return new DrainStep(name, stuck(entry) ? Stage.SitePaused : Stage.SiteStops, "");
         }
         if (isDone(entry)) {
-            return entry.name() + " has done its work there, and waits for the cluster to return";
-        }
-        Optional<PendingComponent> held =
-                pending(entry).filter(p -> HoldKind.of(p).isPresent());
-        if (stuck(entry) && held.isPresent()) {
-            return entry.name() + " is held: "
-                    + DisplayFormatter.plain(held.get().message());
+            return new DrainStep(name, Stage.Done, "");
         }
         if (stuck(entry)) {
-            return entry.name() + " can go nowhere now: "
-                    + pending(entry)
-                            .map(p -> DisplayFormatter.plain(p.message())
-                                    + reasons(p)
-                                    + (PlacementBlockers.hasExhaustedRetries(p)
-                                            ? "; resume " + DisplayFormatter.app(entry.application) + " tries it again"
-                                            : ""))
-                            .orElse("");
+            PendingComponent pending = pending(entry).orElseThrow();
+            String retry = pending.has(PendingReason.REPEATEDLY_FAILED)
+                    ? "; resume " + DisplayFormatter.app(entry.application) + " tries it again"
+                    : "";
+            return new DrainStep(
+                    name,
+                    pending.has(PendingReason.PAUSED) || pending.has(PendingReason.IN_FORCE) ? Stage.Held : Stage.Stuck,
+                    DisplayFormatter.plain(pending.message()) + reasons(pending) + retry);
         }
-        Optional<String> job = awaitedJob(entry);
-        if (job.isPresent()) {
-            return entry.name() + " waits for a Job: " + job.get();
-        }
-        return target(entry)
-                .filter(t -> !t.equals(cluster))
-                .map(t -> entry.name() + " goes to " + t + arrival(entry, t))
-                .orElse(entry.name() + " waits for its turn");
+        return awaitedJob(entry)
+                .map(job -> new DrainStep(name, Stage.AwaitsJob, job))
+                .or(() -> target(entry)
+                        .filter(t -> !t.equals(cluster))
+                        .map(t -> new DrainStep(name, Stage.Moving, t + arrival(entry, t))))
+                .orElse(new DrainStep(name, Stage.Queued, ""));
     }
 
     private String arrival(PlacedCopy entry, String target) {

@@ -18,6 +18,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.status.ReportedCopy;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastMove null = the data has not moved
  * @param summary the move, or else the home and the cost of a move, as a clause whose subject is the component
  * @param retriesSoon whether the wait between the failure and the next attempt is short
+ * @param needsResume whether the lead makes no further attempt by itself
  */
 public record ComponentDataStatus(
         String home,
@@ -63,7 +66,8 @@ public record ComponentDataStatus(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<OldClaims> oldClaims,
         @Nullable CompletedTransfer lastMove,
         String summary,
-        @JsonIgnore boolean retriesSoon) {
+        @JsonIgnore boolean retriesSoon,
+        @JsonIgnore boolean needsResume) {
 
     /** The step in which the time of a pause is shown, so that a command that waits prints few lines. */
     private static final long SHOWN_SECONDS = 5;
@@ -106,7 +110,7 @@ public record ComponentDataStatus(
         DataReport report = view.report(home, key).map(ComponentReport::data).orElse(null);
         MoveEstimate estimate = MoveEstimate.of(status, report);
         PendingComponent pending = decision.pending(name);
-        boolean queued = pending != null && pending.has(PendingComponent.DATA_QUEUED);
+        boolean queued = pending != null && pending.has(PendingReason.DATA_QUEUED);
         // the lead says why a component stays that has to leave
         boolean wantsMove = pending != null
                 || spec(view, key).filter(wanted -> mayMoveFreely(wanted, home)).isPresent();
@@ -146,7 +150,12 @@ public record ComponentDataStatus(
                         : "moves with its data from " + move.source() + " to " + move.destination() + " ("
                                 + estimate.describe() + "): " + move.describeStep()
                                 + (percent == null ? "" : ", " + percent + " %"),
-                retriesSoon(status)));
+                retriesSoon(status),
+                status.hasGivenUp()
+                        || spec(view, key)
+                                .map(ComponentSpec::movedTo)
+                                .filter(decision.failures().getOrDefault(name, Map.of())::containsKey)
+                                .isPresent()));
     }
 
     private static String describeStay(String home, MoveEstimate estimate, boolean queued) {
@@ -164,11 +173,7 @@ public record ComponentDataStatus(
 
     static @Nullable String obstacleOf(DataReport report) {
         String obstacle = report.obstacle();
-        return obstacle == null ? null : asClause(obstacle);
-    }
-
-    private static String asClause(String reported) {
-        return DisplayFormatter.plain(reported).replaceFirst("\\.$", "");
+        return obstacle == null ? null : DisplayFormatter.clause(obstacle);
     }
 
     private static boolean retriesSoon(DataStatus status) {
@@ -206,7 +211,7 @@ public record ComponentDataStatus(
                 : confirmedReport(view, key, home)
                         .flatMap(report -> report.resultOf(task))
                         .map(TaskResult::failure)
-                        .map(ComponentDataStatus::asClause)
+                        .map(DisplayFormatter::clause)
                         .orElse(null);
     }
 
@@ -249,10 +254,8 @@ public record ComponentDataStatus(
      *
      * @param pending why the component is Pending; null = it is not
      */
-    public boolean awaitsRetry(@Nullable String pending) {
-        return retriesSoon
-                && failure != null
-                && (pending == null || DisplayFormatter.plain(pending).contains(failure));
+    public boolean awaitsRetry(@Nullable PendingComponent pending) {
+        return retriesSoon && failure != null && (pending == null || pending.has(PendingReason.DATA_MOVE_FAILED));
     }
 
     /** Returns the size and the predicted pause as a phrase. */
@@ -288,11 +291,10 @@ public record ComponentDataStatus(
     }
 
     /** Returns the present problems as clauses that name the component. */
-    List<String> issues(String component, @Nullable String pending) {
+    List<String> issues(String component, @Nullable PendingComponent pending) {
         return Stream.concat(
                         Stream.ofNullable(failure)
-                                .filter(text -> pending == null
-                                        || !DisplayFormatter.plain(pending).contains(text)),
+                                .filter(text -> pending == null || !pending.has(PendingReason.DATA_MOVE_FAILED)),
                         Stream.ofNullable(snapshotFailure)
                                 .map(why -> "the old snapshots of " + component + " cannot be deleted: " + why))
                 .toList();
@@ -307,7 +309,7 @@ public record ComponentDataStatus(
         String name = component.component();
         return Stream.of(
                         Stream.of(name + " " + data.describeProgress(view)),
-                        data.issues(name, component.pending()).stream()
+                        data.issues(name, component.waitsFor()).stream()
                                 .map(clause -> Character.toUpperCase(clause.charAt(0)) + clause.substring(1)),
                         Stream.ofNullable(data.lastMove)
                                 .filter(any -> data.move == null)

@@ -2,6 +2,8 @@ package io.qonnect.client.view;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.health.Health;
 import io.qonnect.client.text.DisplayFormatter;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster where the component serves; null = none
  * @param generation generation of the newest application version
  * @param copies its copies, ordered by cluster
- * @param pending why no cluster can take the component; null = the component is not Pending
+ * @param waitsFor why no cluster can take the component; null = the component is not Pending
  * @param health whether the component serves its users
  * @param activity what is being done with the component
  * @param why why its cluster was chosen; null = it has none
@@ -49,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param slots the slots of a spread component, those that need attention first
  * @param data null = its data does not move with it
  */
+@JsonPropertyOrder({"application", "component", "state", "cluster", "generation", "copies", "pending"})
 public record ComponentStatus(
         AppKey application,
         String component,
@@ -56,7 +59,7 @@ public record ComponentStatus(
         @Nullable String cluster,
         long generation,
         List<CopyStatus> copies,
-        @Nullable String pending,
+        @JsonIgnore @Nullable PendingComponent waitsFor,
         Health health,
         Activity activity,
         @Nullable String why,
@@ -101,7 +104,7 @@ public record ComponentStatus(
                 cluster,
                 generation,
                 copies.stream().filter(copy -> kept.contains(copy.slot())).toList(),
-                pending,
+                waitsFor,
                 health,
                 activity,
                 why,
@@ -109,6 +112,12 @@ public record ComponentStatus(
                 spread,
                 first,
                 data);
+    }
+
+    /** Returns the lead's words for {@link #waitsFor}. */
+    @JsonProperty
+    public @Nullable String pending() {
+        return waitsFor == null ? null : waitsFor.message();
     }
 
     /** Whether the component runs at every matching site. */
@@ -240,24 +249,21 @@ public record ComponentStatus(
 
     /**
      * Returns the present problems, each beginning with the component's name, such as {@code web in fog-1: 0/1 ready}.
-     *
-     * @param asReleased whether to word them as the release did that wrote the decision, whose output must not change
      */
-    List<String> issues(boolean asReleased) {
+    List<String> issues() {
         List<String> problems = new ArrayList<>();
         if (spread != null) {
             problems.addAll(SlotSentences.issues(this, spread));
         } else {
             copies.stream()
-                    .filter(c -> !c.issue().isEmpty() && !c.isCoveredBy(pending))
+                    .filter(c -> !c.issue().isEmpty() && !c.isCoveredBy(pending()))
                     .forEach(c -> problems.add(component + " in " + c.cluster() + ": " + c.issue()));
         }
-        if (pending != null) {
-            boolean named = !asReleased && pending.startsWith(component + " ");
-            problems.add((named ? "" : component + " is Pending: ") + DisplayFormatter.plain(pending));
+        if (waitsFor != null) {
+            problems.add(DisplayFormatter.plain(waitsFor.describe()));
         }
         if (data != null) {
-            problems.addAll(data.issues(component, pending));
+            problems.addAll(data.issues(component, waitsFor));
         }
         return problems;
     }
@@ -308,10 +314,10 @@ public record ComponentStatus(
         SpreadStatus summary = spread == null ? null : SpreadStatus.of(spread, slots, across);
         List<String> clusters = spread == null ? List.of() : SpreadStatus.servingClusters(spread);
         // a slot without a cluster does not make a component Pending whose other slots run
-        String pending = decision.filter(any -> spread == null || progress.phase() == ComponentProgress.Phase.Pending)
+        PendingComponent pending = decision.filter(
+                        any -> spread == null || progress.phase() == ComponentProgress.Phase.Pending)
                 .map(d -> d.pending(name))
                 .filter(reason -> !reason.awaitsDataMove())
-                .map(PendingComponent::message)
                 .orElse(null);
         String cluster = Stream.concat(
                         clusters.stream(),

@@ -1,6 +1,7 @@
 package io.qonnect.client.view;
 
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,6 @@ public final class DataMoveActivity {
     }
 
     private static boolean awaitsRetry(@Nullable PendingComponent pending) {
-        return pending != null && pending.has(PendingComponent.DATA_MOVE_FAILED);
+        return pending != null && pending.has(PendingReason.DATA_MOVE_FAILED);
     }
 }

@@ -52,13 +52,12 @@ public final class DataMoveRisks {
         String name = component.name();
         ComponentKey key = application.component(name);
         List<PlacementRisk> risks = new ArrayList<>();
-        obstacle(key)
-                .ifPresent(obstacle -> risks.add(new PlacementRisk(
-                        PlacementRisk.Kind.DataCannotMove,
-                        name,
-                        "Cluster/" + home(key).orElseThrow(),
-                        obstacle.message())));
-        ForeignClaimUser.of(application, component, wishes)
+        Optional<Warning> reported = obstacle(key);
+        reported.ifPresent(obstacle -> risks.add(new PlacementRisk(
+                PlacementRisk.Kind.DataCannotMove, name, "Cluster/" + home(key).orElseThrow(), obstacle.message())));
+        ForeignClaimUser.of(application, component, wishes).stream()
+                // the agent reports the worst obstacle in the home, and a foreign workload there is one of them
+                .filter(user -> reported.isEmpty() || user.warning(decisions).code() == WarningCode.CLAIM_USER_APART)
                 .forEach(user -> risks.add(new PlacementRisk(
                         PlacementRisk.Kind.ForeignClaimUser,
                         name,

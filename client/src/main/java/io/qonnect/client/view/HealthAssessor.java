@@ -9,6 +9,7 @@ import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.status.ComponentHealth;
 import io.qonnect.planner.status.ComponentProgress;
 import io.qonnect.planner.status.HealthCause;
@@ -191,7 +192,7 @@ final class HealthAssessor {
                         .filter(component -> component.health().cause() == cause)
                         .count()
                 - 1;
-        String who = worst.component() + (others == 0 ? "" : " and " + others + " more");
+        String who = worst.component() + Phrases.andMore(others);
         return Health.of(
                 cause == HealthCause.NeverRan && !up.isEmpty() ? HealthCause.Incomplete : cause,
                 worst.health().since(),

@@ -7,6 +7,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.ErrorCodes;
@@ -47,7 +48,7 @@ public record OperationProgress(
         /** The application version is accepted, and no cluster can take a component now. */
         Pending,
         /**
-         * The application version is accepted, and is not tried again automatically: a component failed too often, or its roll-out has stopped.
+         * The application version is accepted, and is not tried again automatically: a component or its move with data failed too often, or its roll-out has stopped.
          */
         LeftAlone,
         /** All that can be removed now is gone. What remains is on clusters that are not ready. */
@@ -107,9 +108,13 @@ public record OperationProgress(
         if (rollout.filter(RolloutStatus::isStalled).isPresent()) {
             return of(Outcome.LeftAlone, "roll-out: " + rollout.get().describe());
         }
-        boolean leftAlone = decision.get().pending().stream().anyMatch(PlacementBlockers::hasExhaustedRetries);
-        OperationProgress progress =
-                ofComponents(view, ComponentStatus.of(view, key), leftAlone ? Outcome.LeftAlone : Outcome.Pending);
+        List<ComponentStatus> components = ComponentStatus.of(view, key);
+        boolean leftAlone = components.stream()
+                        .anyMatch(c -> c.waitsFor() != null
+                                && c.data() != null
+                                && c.data().needsResume())
+                || decision.get().pending().stream().anyMatch(one -> one.has(PendingReason.REPEATEDLY_FAILED));
+        OperationProgress progress = ofComponents(view, components, leftAlone ? Outcome.LeftAlone : Outcome.Pending);
         return rollout.filter(any -> progress.outcome() == Outcome.Waiting || progress.outcome() == Outcome.Done)
                 .map(progress::during)
                 .orElse(progress);
@@ -130,7 +135,7 @@ public record OperationProgress(
             FederationView view, List<ComponentStatus> components, Outcome ifPending) {
         List<String> pending = components.stream()
                 .filter(c -> c.state() == AppState.Pending
-                        && (c.data() == null || !c.data().awaitsRetry(c.pending())))
+                        && (c.data() == null || !c.data().awaitsRetry(c.waitsFor())))
                 .map(OperationProgress::pending)
                 .toList();
         if (!pending.isEmpty()) {

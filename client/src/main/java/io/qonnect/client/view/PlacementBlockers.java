@@ -2,6 +2,7 @@ package io.qonnect.client.view;
 
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.event.Event;
@@ -34,29 +35,6 @@ public final class PlacementBlockers {
                 : Optional.of(events.get(events.size() - 1).message());
     }
 
-    /** Whether a component failed repeatedly and is not tried again automatically. */
-    public static boolean hasExhaustedRetries(PendingComponent pending) {
-        return pending.has(PendingComponent.REPEATEDLY_FAILED);
-    }
-
-    /**
-     * Returns whether a component that must never run in two clusters is waiting until it has certainly stopped in its
-     * old cluster.
-     */
-    public static boolean awaitsFence(PendingComponent pending) {
-        return pending.has(PendingComponent.FENCE_AWAITED);
-    }
-
-    /** Whether a component waits because a cluster that has or claims it must not get its Secrets. */
-    public static boolean withholdsSecrets(PendingComponent pending) {
-        return pending.has(PendingComponent.SECRETS_WITHHELD);
-    }
-
-    /** Whether a component waits because the lead cannot open its Secrets. No change of the application or of a cluster helps then. */
-    public static boolean lacksKey(PendingComponent pending) {
-        return pending.has(PendingComponent.KEY_MISSING);
-    }
-
     /** Whether an undeclared copy is the one that its component's Pending reason names. */
     static boolean isAwaited(Decision decision, UndeclaredCopy copy) {
         return decision.copiesOf(copy.component()).stream()
@@ -65,12 +43,6 @@ public final class PlacementBlockers {
                         .filter(other -> other.component().equals(copy.component()))
                         .findFirst()
                         .equals(Optional.of(copy));
-    }
-
-    /** Whether a component is kept in its cluster because of its data or results, although it should move or cannot run.
-     */
-    public static boolean isPinnedByData(PendingComponent pending) {
-        return pending.has(PendingComponent.DATA_KEPT);
     }
 
     /**
@@ -86,7 +58,7 @@ public final class PlacementBlockers {
         }
         Set<String> leftAlone = new TreeSet<>();
         decision.pending().stream()
-                .filter(PlacementBlockers::hasExhaustedRetries)
+                .filter(one -> one.has(PendingReason.REPEATEDLY_FAILED))
                 .forEach(p -> {
                     if (leftAlone.add(p.component())) {
                         messages.add(p.message());
@@ -103,7 +75,10 @@ public final class PlacementBlockers {
                     .reduce((older, newer) -> newer)
                     .ifPresent(last -> messages.add("the move of " + component + " with its data to "
                             + last.destination() + ": " + last.message()));
-            if (status.lastMove() != null && status.transfer() == null && pending != null && isPinnedByData(pending)) {
+            if (status.lastMove() != null
+                    && status.transfer() == null
+                    && pending != null
+                    && pending.has(PendingReason.DATA_KEPT)) {
                 messages.add("the move of " + component
                         + " with its data, whose pause is then predicted without the figures of its last move");
             }

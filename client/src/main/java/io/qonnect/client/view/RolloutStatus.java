@@ -115,9 +115,6 @@ public record RolloutStatus(
 
     /** Returns the state in words, followed by what the roll-out waits for or why it has stopped. */
     public String describe() {
-        return text
-                + (message == null || paused
-                        ? ""
-                        : "; " + DisplayFormatter.plain(message).replaceFirst("\\.$", ""));
+        return text + (message == null || paused ? "" : "; " + DisplayFormatter.clause(message));
     }
 }

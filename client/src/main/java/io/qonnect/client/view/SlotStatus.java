@@ -105,7 +105,7 @@ public record SlotStatus(
         if (pending != null) {
             return Optional.of(
                     pending.slot().isSite()
-                            ? DisplayFormatter.plain(pending.message()).replaceFirst("\\.$", "")
+                            ? DisplayFormatter.clause(pending.message())
                             : WaitExplainer.whyPending(pending));
         }
         ReportedCopy copy = slot.copy();

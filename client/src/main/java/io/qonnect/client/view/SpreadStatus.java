@@ -1,5 +1,6 @@
 package io.qonnect.client.view;
 
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.planner.status.SlotProgress;
 import io.qonnect.planner.status.SlotState;
 import io.qonnect.planner.status.SpreadProgress;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,12 +74,17 @@ public record SpreadStatus(
     }
 
     static String text(SpreadProgress progress) {
-        StringBuilder text = new StringBuilder(progress.count(SlotState.Serving) + " of " + progress.wanted());
+        return progress.count(SlotState.Serving) + " of " + progress.wanted()
+                + exceptions(progress.sites(), progress::count);
+    }
+
+    private static String exceptions(boolean sites, ToIntFunction<SlotState> counts) {
+        StringBuilder text = new StringBuilder();
         for (SlotState state : List.of(
                 SlotState.Failing, SlotState.Starting, SlotState.Offline, SlotState.Pending, SlotState.Leaving)) {
-            int count = progress.count(state);
+            int count = counts.applyAsInt(state);
             // "2 of 3" says by itself that one cluster is missing
-            if (count > 0 && (state != SlotState.Pending || progress.sites())) {
+            if (count > 0 && (state != SlotState.Pending || sites)) {
                 text.append(", ").append(count).append(' ').append(state.name().toLowerCase(Locale.ROOT));
             }
         }
@@ -86,7 +93,18 @@ public record SpreadStatus(
 
     /** Returns where the component serves, such as {@code 2 of 3 clusters} or {@code 498 of 500 sites, 2 offline}. */
     public String describe() {
-        String counts = serving + " of " + wanted;
-        return counts + (sites ? " site" : " cluster") + (wanted == 1 ? "" : "s") + text.substring(counts.length());
+        Map<SlotState, Integer> counts = Map.of(
+                SlotState.Failing,
+                failing,
+                SlotState.Starting,
+                starting,
+                SlotState.Offline,
+                offline,
+                SlotState.Pending,
+                pending,
+                SlotState.Leaving,
+                leaving);
+        return serving + " of " + DisplayFormatter.count(wanted, sites ? "site" : "cluster")
+                + exceptions(sites, state -> counts.getOrDefault(state, 0));
     }
 }

@@ -57,7 +57,7 @@ public final class WaitExplainer {
         return Stream.of(report.message(), report.reason())
                 .filter(text -> text != null && !text.isBlank())
                 .findFirst()
-                .map(text -> DisplayFormatter.plain(text).replaceFirst("\\.$", ""));
+                .map(DisplayFormatter::clause);
     }
 
     /** Returns why a slot has no cluster, as a clause without a full stop. */

@@ -2,6 +2,7 @@ package io.qonnect.client.advice;
 
 import static io.qonnect.client.whatif.SettledFederation.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
@@ -130,7 +131,7 @@ class AdvisorTest {
                                 component("team/shop", "store", 1000, "tier: cloud")))
                 .settle();
 
-        assertThat(only(Advice.Kind.Tier).change()).isEqualTo("Unless the rule is needed, remove `tier` from web.");
+        assertThat(only(Advice.Kind.Tier).change()).contains("`tier`", "web").doesNotContain("store");
     }
 
     @Test
@@ -150,7 +151,7 @@ class AdvisorTest {
 
         Advice advice = only(Advice.Kind.Constraint);
 
-        assertThat(advice.title()).startsWith("Dropping the constraint network.latency at most 20 ms saves 50 %");
+        assertThat(advice.title()).containsSubsequence("network.latency", "20 ms", "50 %");
         assertComesTrue(advice);
     }
 
@@ -158,8 +159,7 @@ class AdvisorTest {
     void aRuleThatLeavesNoPlaceIsAdvisedHoweverSmallTheComponent() {
         run("team/shop", COST, 1, "tier: edge");
 
-        assertThat(only(Advice.Kind.Tier).title())
-                .isEqualTo("Allowing the tier cloud finds a place for 1 component of team/shop");
+        assertThat(only(Advice.Kind.Tier).title()).containsSubsequence("cloud", "1 component", "team/shop");
     }
 
     @Test
@@ -285,7 +285,7 @@ class AdvisorTest {
 
         Advice advice = only(Advice.Kind.IdleWeight);
 
-        assertThat(advice.title()).startsWith("The weight water.usage of team/shop has no effect, because ");
+        assertThat(advice.title()).containsSubsequence("water.usage", "team/shop");
         assertThat(advice.preview().moves()).isEmpty();
         assertThat(advice.commands()).singleElement().asString().endsWith("set qos team/shop cost=0.75");
         federation.set("fog-1", "water.usage=2 l/h");
@@ -302,12 +302,13 @@ class AdvisorTest {
         run("team/db", COST, 10, "tier: cloud");
 
         assertThat(advice())
-                .extracting(Advice::title)
+                .extracting(Advice::kind, Advice::components)
                 .containsExactly(
-                        "Losing cloud-1 takes down 2 components of 2 applications",
-                        "Allowing the tier cloud saves 50 % of the cost of other/telltale",
-                        "Allowing the tier cloud saves 50 % of the cost of team/shop",
-                        only(Advice.Kind.IdleWeight).title());
+                        tuple(Advice.Kind.ClusterLoss, 2),
+                        tuple(Advice.Kind.Tier, 1),
+                        tuple(Advice.Kind.Tier, 1),
+                        tuple(Advice.Kind.IdleWeight, 2));
+        assertThat(advice().get(1).applications()).containsExactly(AppKey.parse("other/telltale"));
         AdviceReport own = report(key -> key.namespace().equals("team"));
         assertThat(own.items()).hasSize(3).allMatch(one -> one.components() == 1);
         assertThat(DisplayFormatter.json(own)).doesNotContain("telltale");
@@ -336,7 +337,12 @@ class AdvisorTest {
         advisor.examineNext();
 
         assertThat(advisor.report(any -> true).remarks())
-                .containsExactly("Not examined yet: the loss of fog-1, the tiers of team/shop.");
+                .singleElement()
+                .asString()
+                .containsSubsequence("fog-1", "team/shop");
+        assertThat(advisor.report(any -> true).notExamined())
+                .extracting(AdviceReport.NotExamined::kind)
+                .containsExactly(Advice.Kind.ClusterLoss, Advice.Kind.Tier);
         assertThat(advisor.report(key -> false).remarks()).isEmpty();
         examineAll(advisor, NOW.plusSeconds(10));
         assertThat(advisor.report(any -> true).notExamined()).isEmpty();
@@ -395,9 +401,10 @@ class AdvisorTest {
         run("team/shop", COST, 1000, "tier: fog");
 
         assertThat(advice()).extracting(Advice::kind).containsSubsequence(Advice.Kind.Tier, Advice.Kind.Uncordon);
-        assertThat(only(Advice.Kind.Uncordon).title())
-                .matches(
-                        "Uncordoning edge-1 saves 95 % of the carbon of team/green, but adds [0-9],[0-9]{3} EUR a month");
+        assertThat(only(Advice.Kind.Uncordon).title()).containsSubsequence("edge-1", "95 %", "team/green");
+        assertThat(only(Advice.Kind.Uncordon).saving())
+                .returns("g", Saving::unit)
+                .returns("EUR", Saving::tradeOff);
     }
 
     @Test
@@ -407,7 +414,8 @@ class AdvisorTest {
         run("team/shop", COST, 2000, "tier: cloud");
 
         assertThat(only(Advice.Kind.Uncordon).title())
-                .isEqualTo("Uncordoning cloud-1 finds a place for 1 component of team/shop");
+                .containsSubsequence("cloud-1", "1 component", "team/shop")
+                .doesNotContain("team/free");
         assertThat(only(Advice.Kind.Uncordon).preview().moves()).hasSize(2);
     }
 

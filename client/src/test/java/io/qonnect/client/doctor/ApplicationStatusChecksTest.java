@@ -4,9 +4,11 @@ import static io.qonnect.admission.fixture.Documents.claim;
 import static io.qonnect.admission.fixture.Documents.component;
 import static io.qonnect.admission.fixture.Documents.deployment;
 import static io.qonnect.admission.fixture.Documents.spec;
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
@@ -17,6 +19,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.Bookinfo;
@@ -53,22 +56,23 @@ class ApplicationStatusChecksTest {
                         new ObjectNote(ObjectNote.Kind.valueOf(kind), "Thing/a", "Thing a is stuck."),
                         new ObjectNote(ObjectNote.Kind.StillInUse, "ConfigMap/b", "ConfigMap b stays."))));
 
-        assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning applications: bookinfo/details in fog-cost: Thing a is stuck. [" + kind + "]");
+        assertThat(fixture.complaints()).singleElement().satisfies(finding -> {
+            assertThat(finding.runbook()).hasToString(kind);
+            assertThat(finding.level()).isEqualTo(Finding.Level.warning);
+            assertThat(finding.found()).contains("bookinfo/details", "fog-cost", "Thing a");
+        });
     }
 
     @Test
     void namesAPauseAndWhatItHolds() {
         PendingComponent held =
-                PendingComponent.of("details", Map.of(PendingComponent.PAUSED, 1), "details stays in fog-cost");
+                PendingComponent.of("details", Map.of(PendingReason.PAUSED.code(), 1), "details stays in fog-cost");
         decide(decision("details", "fog-cost").pending(List.of(held)).pause(new Pause(Fixture.AT, "ada")));
 
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning applications: bookinfo/details should leave fog-cost, and stays because its application is paused. [Paused]",
-                        "warning applications: bookinfo is paused by ada since 2026-01-02T03:04:05Z: changes by hand"
-                                + " are not reverted, and only a failover moves it. [Paused]");
+                .satisfiesExactly(
+                        warning(Area.applications, RunbookEntry.PAUSED, "bookinfo/details", "fog-cost"),
+                        warning(Area.applications, RunbookEntry.PAUSED, "ada", Fixture.AT.toString()));
     }
 
     @Test
@@ -82,10 +86,9 @@ class ApplicationStatusChecksTest {
 
         wish(asReleased(spec));
         assertThat(fixture.complaints())
-                .hasSize(2)
-                .allMatch(line -> line.contains("A failover still starts") && line.endsWith("[UnlistedClaim]"))
-                .anyMatch(line -> line.contains("claim existing"))
-                .anyMatch(line -> line.contains("claim db-1"));
+                .satisfiesExactly(
+                        warning(Area.applications, RunbookEntry.UNLISTED_CLAIM, "db-1"),
+                        warning(Area.applications, RunbookEntry.UNLISTED_CLAIM, "existing"));
         assertThat(fixture.diagnosis().findings())
                 .filteredOn(finding -> finding.runbook() == RunbookEntry.UNLISTED_CLAIM)
                 .allMatch(finding -> String.valueOf(finding.action()).contains("spec.claims"));
@@ -106,8 +109,14 @@ class ApplicationStatusChecksTest {
         wish(asReleased(spec));
         decide(decision("base", "fog-energy", "details", "fog-cost"));
         assertThat(fixture.complaints())
-                .containsExactly("warning applications: bookinfo: NetworkPolicy deny-all applies to the pods of details"
-                        + " in fog-cost, but exists only beside base in fog-energy. [PolicyElsewhere]");
+                .satisfiesExactly(warning(
+                        Area.applications,
+                        RunbookEntry.POLICY_ELSEWHERE,
+                        "deny-all",
+                        "details",
+                        "fog-cost",
+                        "base",
+                        "fog-energy"));
 
         wish(spec);
         assertThat(fixture.complaints()).isEmpty();
@@ -122,10 +131,14 @@ class ApplicationStatusChecksTest {
         wish(spec("", component("details", "", claim("data")), component("backup", "", deployment("backup", "data"))));
         decide(decision("details", "fog-cost", "backup", "fog-energy"));
         assertThat(fixture.complaints())
-                .singleElement()
-                .asString()
-                .contains("backup in fog-energy mounts the claim data, but details has that claim in fog-cost")
-                .endsWith("[ClaimElsewhere]");
+                .satisfiesExactly(warning(
+                        Area.applications,
+                        RunbookEntry.CLAIM_ELSEWHERE,
+                        "backup",
+                        "fog-energy",
+                        "data",
+                        "details",
+                        "fog-cost"));
 
         decide(decision("details", "fog-cost", "backup", "fog-cost"));
         assertThat(fixture.complaints()).isEmpty();
@@ -149,9 +162,7 @@ class ApplicationStatusChecksTest {
         fixture.put(Topics.APPLICATIONS, Bookinfo.KEY.toString(), storedWish().put("author", "hub/main"));
 
         assertThat(fixture.complaints())
-                .singleElement()
-                .asString()
-                .contains("bookinfo runs on without an owner: its Application resource in hub/main is gone.");
+                .satisfiesExactly(warning(Area.applications, RunbookEntry.RESOURCE_GONE, "bookinfo", "hub/main"));
     }
 
     @Test
@@ -163,7 +174,7 @@ class ApplicationStatusChecksTest {
         assertThat(fixture.complaints()).isEmpty();
 
         fixture.eventOfCopy(EventReasons.DELETION_HELD);
-        assertThat(fixture.complaints()).singleElement().asString().endsWith("[DeletionHeld]");
+        assertThat(fixture.complaints()).satisfiesExactly(warning(Area.applications, RunbookEntry.DELETION_HELD));
     }
 
     private static ObjectNode storedWish() {
@@ -225,9 +236,6 @@ class ApplicationStatusChecksTest {
                         new UndeclaredCopy("details", "fog-energy", "fog-energy is not one of the named clusters."))));
 
         assertThat(fixture.complaints())
-                .singleElement()
-                .asString()
-                .contains("details also runs in fog-energy, which must not get its Secrets")
-                .endsWith("[SecretsWithheld]");
+                .satisfiesExactly(warning(Area.applications, RunbookEntry.SECRETS_WITHHELD, "details", "fog-energy"));
     }
 }

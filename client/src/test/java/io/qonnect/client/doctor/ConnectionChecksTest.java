@@ -1,10 +1,15 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.ok;
+import static io.qonnect.client.doctor.ExpectedFinding.problem;
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.SharedObjectFinder;
@@ -34,7 +39,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +48,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConnectionChecksTest {
     private static final String FOG = "fog-cost";
     private static final String EDGE = "edge-cost";
-    private static final String ENTRY = " [Clusters do not reach each other]";
     private final Fixture fixture = Fixture.healthy();
 
     @BeforeEach
@@ -80,9 +83,7 @@ class ConnectionChecksTest {
     @Test
     void countsWorkingConnections() {
         assertThat(fixture.complaints()).isEmpty();
-        assertThat(fixture.diagnosis().findings())
-                .extracting(Finding::found)
-                .contains("Working: 2 of 2 connections between clusters, in 1.5 to 1.5 ms.");
+        assertThat(fixture.diagnosis().findings()).anySatisfy(ok(Area.connections, "2 of 2", "1.5 to 1.5 ms"));
     }
 
     @ParameterizedTest
@@ -106,8 +107,7 @@ class ConnectionChecksTest {
 
         assertThat(fixture.complaints())
                 .hasSize(warned ? 1 : 0)
-                .allMatch(complaint ->
-                        complaint.startsWith("warning connections: The load balancers of fog-cost are open"));
+                .allSatisfy(warning(Area.connections, RunbookEntry.OPEN_LOAD_BALANCERS, FOG));
     }
 
     @ParameterizedTest
@@ -133,8 +133,7 @@ class ConnectionChecksTest {
 
         assertThat(fixture.complaints())
                 .hasSize(missing.isEmpty() ? 0 : 1)
-                .allMatch(complaint ->
-                        complaint.contains("fog-cost has the driver " + driver + ", but does not serve " + missing));
+                .allSatisfy(finding -> assertThat(finding.found()).containsSubsequence(FOG, driver, missing));
     }
 
     @Test
@@ -142,16 +141,19 @@ class ConnectionChecksTest {
         report(FOG, "10.1.0.0/24", EDGE, "no answer within 2 s");
 
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem connections: fog-cost does not reach edge-cost by pod addresses at 10.2.0.9 port 7946: no answer within 2 s."
-                                + ENTRY);
+                .satisfiesExactly(
+                        problem(Area.connections, RunbookEntry.NOT_CONNECTED, FOG, EDGE, "10.2.0.9", "7946", "2 s"));
     }
 
     @Test
     void namesOverlappingPodNetworks() {
         report(EDGE, "10.0.0.0/14", FOG, null);
 
-        assertThat(fixture.complaints()).singleElement().asString().contains("overlap: 10.0.0.0/14 and 10.1.0.0/24.");
+        assertThat(fixture.complaints())
+                .map(Finding::found)
+                .singleElement()
+                .asString()
+                .contains("overlap: 10.0.0.0/14 and 10.1.0.0/24.");
     }
 
     @Test
@@ -161,7 +163,11 @@ class ConnectionChecksTest {
         assertThat(fixture.complaints()).isEmpty();
 
         report(EDGE, "fd00:10::/32", FOG, null);
-        assertThat(fixture.complaints()).singleElement().asString().contains("overlap");
+        assertThat(fixture.complaints())
+                .map(Finding::found)
+                .singleElement()
+                .asString()
+                .contains("overlap");
     }
 
     @Test
@@ -172,9 +178,7 @@ class ConnectionChecksTest {
                 Report.of("old", 1, Heartbeat.builder(1000).build()));
 
         assertThat(fixture.complaints())
-                .singleElement()
-                .asString()
-                .contains("edge-cost has the driver service, but its agent is of a version without");
+                .satisfiesExactly(problem(Area.connections, RunbookEntry.NOT_CONNECTED, EDGE, "service", "version"));
     }
 
     @Test
@@ -183,9 +187,7 @@ class ConnectionChecksTest {
         placeDetailsInFogAndRatingsInEdge(Bookinfo.unconnected());
 
         assertThat(fixture.complaints())
-                .contains(
-                        "warning connections: bookinfo: Calls from fog-cost to ratings have no way to edge-cost: the two are not in one network, and edge-cost declares no expose."
-                                + ENTRY);
+                .anySatisfy(warning(Area.connections, RunbookEntry.NOT_CONNECTED, FOG, "ratings", EDGE, "expose"));
     }
 
     @ParameterizedTest
@@ -208,13 +210,16 @@ class ConnectionChecksTest {
                 .map(one -> one.name().equals(owner) ? with(one, policy) : one)
                 .toList());
 
-        assertThat(fixture.complaints().stream().filter(line -> line.contains("connections")))
-                .containsExactlyElementsOf(Stream.ofNullable(dropsIn)
-                        .map(cluster ->
-                                "warning connections: bookinfo: Calls from fog-cost to ratings are dropped by NetworkPolicy closed in "
-                                        + cluster + ", which admits only pods of that cluster: add an ipBlock to it."
-                                        + ENTRY)
-                        .toList());
+        assertThat(fixture.complaints())
+                .filteredOn(Finding::area, Area.connections)
+                .hasSize(dropsIn == null ? 0 : 1)
+                .allSatisfy(warning(
+                        Area.connections,
+                        RunbookEntry.NOT_CONNECTED,
+                        FOG,
+                        "ratings",
+                        "NetworkPolicy closed",
+                        String.valueOf(dropsIn)));
     }
 
     @Test
@@ -227,7 +232,7 @@ class ConnectionChecksTest {
                 .toList()));
 
         assertThat(fixture.complaints())
-                .anyMatch(line -> line.contains("dropped by NetworkPolicy closed in edge-cost"));
+                .anySatisfy(warning(Area.connections, RunbookEntry.NOT_CONNECTED, "NetworkPolicy closed", EDGE));
     }
 
     private static ComponentSpec with(ComponentSpec component, JsonNode object) {
@@ -270,8 +275,9 @@ class ConnectionChecksTest {
                         .withCallsNeedingConsent(needsConsent ? List.of("db.bank") : List.of())));
 
         assertThat(fixture.complaints())
-                .filteredOn(line -> line.contains("bookinfo keeps its link to db.bank"))
-                .hasSize(named ? 1 : 0);
+                .filteredOn(Finding::runbook, RunbookEntry.LINK_KEPT)
+                .hasSize(named ? 1 : 0)
+                .allSatisfy(warning(Area.connections, RunbookEntry.LINK_KEPT, "bookinfo", "db.bank"));
     }
 
     @Test
@@ -287,10 +293,14 @@ class ConnectionChecksTest {
         fixture.decide(copies, List.of());
 
         assertThat(fixture.complaints())
-                .filteredOn(complaint -> complaint.contains(" connections: "))
-                .containsExactly(
-                        "problem connections: fog-cost is not reached from edge-cost, edge-energy by pod addresses at 10.2.0.9 port 7946: no answer within 2 s."
-                                + ENTRY);
+                .filteredOn(Finding::area, Area.connections)
+                .satisfiesExactly(problem(
+                        Area.connections,
+                        RunbookEntry.NOT_CONNECTED,
+                        FOG,
+                        "edge-cost, edge-energy",
+                        "10.2.0.9",
+                        "7946"));
     }
 
     @Test
@@ -305,9 +315,7 @@ class ConnectionChecksTest {
         }
 
         assertThat(fixture.complaints())
-                .filteredOn(complaint -> complaint.contains("another cluster"))
-                .containsExactly(
-                        "warning connections: Calls from edge-cost, edge-energy go to another cluster, because fog-cost does not answer them."
-                                + ENTRY);
+                .filteredOn(Finding::area, Area.connections)
+                .satisfiesExactly(warning(Area.connections, RunbookEntry.NOT_CONNECTED, "edge-cost, edge-energy", FOG));
     }
 }

@@ -1,7 +1,9 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.dryrun.simulation.DataFederation;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.view.AppStatus;
@@ -60,10 +62,8 @@ class DataChecksTest {
         assertThat(findings(0)).extracting(Finding::runbook).containsExactly(RunbookEntry.DATA_MOVE_FAILED);
 
         assertThat(findings(0))
-                .singleElement()
-                .extracting(Finding::detail)
-                .asString()
-                .contains("All its data is in fog-energy");
+                .satisfiesExactly(
+                        warning(Area.applications, RunbookEntry.DATA_MOVE_FAILED, "shop/db", "bucket", "fog-energy"));
 
         federation.declare(open -> open).run(2);
         assertThat(findings(0)).isEmpty();
@@ -121,8 +121,7 @@ class DataChecksTest {
         federation.drain().runUntil(Step.Prefill).fail("The disk is full.").run(1);
 
         assertThat(findings(3600))
-                .filteredOn(finding -> finding.runbook() == RunbookEntry.COPY_STUCK)
-                .extracting(Finding::found)
-                .containsOnlyOnce("shop/db in fog-cost has been cleaning up after a move for 60 min.");
+                .satisfiesOnlyOnce(warning(
+                        Area.applications, RunbookEntry.COPY_STUCK, "shop/db", "fog-cost", "cleaning up", "60 min"));
     }
 }

@@ -1,7 +1,12 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.ok;
+import static io.qonnect.client.doctor.ExpectedFinding.problem;
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.fixture.TestRecords;
@@ -21,16 +26,14 @@ class DiagnosisTest {
     @Test
     void describesHealthyFederation() {
         assertThat(fixture.diagnosis().findings())
-                .allMatch(finding -> finding.level() == Finding.Level.ok)
-                .extracting(finding -> finding.area() + ": " + finding.found())
-                .containsExactly(
-                        "kafka: Kafka answers at kafka:9092.",
-                        "log: No decision is missing.",
-                        "etcd: etcd 3.6.16 at http://etcd-1, 1.0 MiB.",
-                        "lead: lead-1 leads; it took over 1.0 s ago.",
-                        "scoring: 1 application, each scored at its newest version.",
-                        "clusters: Ready: 9 of 9 clusters.",
-                        "applications: Components that serve: 1; nothing is down or stuck.");
+                .satisfiesExactly(
+                        ok(Area.kafka, "kafka:9092"),
+                        ok(Area.log),
+                        ok(Area.etcd, "3.6.16", "http://etcd-1", "1.0 MiB"),
+                        ok(Area.lead, "lead-1", "1.0 s"),
+                        ok(Area.scoring, "1 application"),
+                        ok(Area.clusters, "9 of 9"),
+                        ok(Area.applications, "1"));
         assertThat(fixture.diagnosis().healthy()).isTrue();
     }
 
@@ -41,17 +44,14 @@ class DiagnosisTest {
                 .extracting(Finding::area)
                 .containsExactly(Finding.Area.kafka, Finding.Area.etcd);
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem kafka: No broker answers at kafka:9092: nothing listens there. [No broker answers]");
+                .satisfiesExactly(problem(Area.kafka, RunbookEntry.NO_BROKER, "kafka:9092", "nothing listens there"));
     }
 
     @Test
     void distinguishesRefusalFromSilence() {
         fixture.kafkaRefuses("Kafka refuses the credentials");
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem kafka: Kafka at kafka:9092 does not let the command line in: Kafka refuses the"
-                                + " credentials. [Kafka does not let a client in]");
+                .satisfiesExactly(problem(Area.kafka, RunbookEntry.NOT_LET_IN, "kafka:9092", "credentials"));
     }
 
     @Test
@@ -78,15 +78,24 @@ class DiagnosisTest {
         fixture.topicIs(new TopicFinding(Severity.Problem, "topic a", "cleanup.policy", "delete", "compact"));
         fixture.topicIs(new TopicFinding(Severity.Problem, "topic e", "existence", "false", "true"));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem kafka: Kafka's setting `cleanup.policy` is delete in 1 place; it must be compact. [Kafka is not set up as it must be]",
-                        "problem kafka: Kafka lacks a part of QONNECT's data. [Kafka is not set up as it must be]",
-                        "warning kafka: Kafka's setting `replication.factor` is 1 in 4 places; it must be 3. [Kafka is not set up as it must be]");
-        assertThat(fixture.details())
-                .containsExactly(
-                        "It is so in topic a.",
-                        "Missing: topic e.",
-                        "It is so in topic a, topic b, topic c and 1 more.");
+                .satisfiesExactly(
+                        problem(
+                                Area.kafka,
+                                RunbookEntry.KAFKA_SET_UP,
+                                "cleanup.policy",
+                                "delete",
+                                "compact",
+                                "topic a"),
+                        problem(Area.kafka, RunbookEntry.KAFKA_SET_UP, "topic e"),
+                        warning(
+                                Area.kafka,
+                                RunbookEntry.KAFKA_SET_UP,
+                                "replication.factor",
+                                "1",
+                                "4 places",
+                                "3",
+                                "topic c",
+                                "1 more"));
     }
 
     @Test
@@ -100,27 +109,20 @@ class DiagnosisTest {
     void findsLogThatLostItsEnd() {
         fixture.report(new Stamp(7, 9), CopyCondition.Available, null);
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem log: The newest decisions are missing from Kafka, so a lead that starts may place applications a second time. [LogBehind]");
-        assertThat(fixture.details())
-                .containsExactly(
-                        "The log of decisions ends at 5.1, but the agent of fog-cost for bookinfo/bookinfo/details cites 7.9: the log lost its end, or was replaced.");
+                .satisfiesExactly(problem(
+                        Area.log, RunbookEntry.LOG_BEHIND, "5.1", "fog-cost", "bookinfo/bookinfo/details", "7.9"));
     }
 
     @Test
     void findsTwoInstallationsOnOneKafka() {
         fixture.barrier(9, "another");
-        assertThat(fixture.complaints())
-                .containsExactly("problem log: Two installations of QONNECT write to one Kafka. [epoch-floor]");
+        assertThat(fixture.complaints()).satisfiesExactly(problem(Area.log, RunbookEntry.EPOCH_FLOOR));
     }
 
     @Test
     void reportsFailedTrimmingUntilItWorks() {
         fixture.event("LogTrimFailed", null, "the log of decisions was not trimmed: no right");
-        assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning log: Old decisions cannot be deleted, so they fill Kafka's disks. [LogTrimFailed]");
-        assertThat(fixture.details()).containsExactly("the log of decisions was not trimmed: no right.");
+        assertThat(fixture.complaints()).satisfiesExactly(warning(Area.log, RunbookEntry.LOG_TRIM_FAILED, "no right"));
         fixture.event("LogTrimmed", null, "the log of decisions was trimmed and begins at 4");
         assertThat(fixture.complaints()).isEmpty();
     }
@@ -128,9 +130,7 @@ class DiagnosisTest {
     @Test
     void reportsDeletedRecordsUntilTheLogIsTrimmed() {
         fixture.event("LogCut", null, "it begins at 4");
-        assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem log: Kafka has deleted decisions that are still needed; the lead writes them again. [LogCut]");
+        assertThat(fixture.complaints()).satisfiesExactly(problem(Area.log, RunbookEntry.LOG_CUT));
         fixture.event("LogTrimmed", null, "the log of decisions was trimmed and begins at 9");
         assertThat(fixture.complaints()).isEmpty();
     }
@@ -138,9 +138,7 @@ class DiagnosisTest {
     @Test
     void findsFullEtcd() {
         fixture.etcdIs(Fixture.member(List.of("NOSPACE"), 0, new DiagnosisInput.LeaseHolder("lead-1", Fixture.EPOCH)));
-        assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem etcd: etcd at http://etcd-1 is full, so no other lead can take over. [NOSPACE]");
+        assertThat(fixture.complaints()).satisfiesExactly(problem(Area.etcd, RunbookEntry.NOSPACE, "http://etcd-1"));
     }
 
     @Test
@@ -149,25 +147,19 @@ class DiagnosisTest {
                 Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-1", Fixture.EPOCH));
         fixture.etcdIs(well, DiagnosisInput.Etcd.unreachable("http://etcd-2", "Connection refused"));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning etcd: etcd at http://etcd-2 does not answer: Connection refused. [TermEnded]");
+                .satisfiesExactly(warning(Area.etcd, RunbookEntry.TERM_ENDED, "http://etcd-2", "Connection refused"));
         fixture.etcdIs(DiagnosisInput.Etcd.unreachable("http://etcd-2", "Connection refused"));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem etcd: etcd at http://etcd-2 does not answer: Connection refused. [TermEnded]");
+                .satisfiesExactly(problem(Area.etcd, RunbookEntry.TERM_ENDED, "http://etcd-2", "Connection refused"));
     }
 
     @Test
     void findsEtcdWithTooLowEpochs() {
         fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 0, null, Map.of()));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem lead: QONNECT makes no decisions. No lead is at work, the process that chooses clusters. Applications keep running where they are. [TermEnded]",
-                        "problem etcd: etcd is new, or was restored to an older state, so no lead may decide. [epoch-floor]");
-        assertThat(fixture.details())
-                .containsExactly(
-                        "No lead holds the lease in etcd at http://etcd-1.",
-                        "etcd numbers terms too low: the next epoch is 4, and the log of decisions has 5 already.");
+                .satisfiesExactly(
+                        problem(Area.lead, RunbookEntry.TERM_ENDED, "http://etcd-1"),
+                        problem(Area.etcd, RunbookEntry.EPOCH_FLOOR, "4", "5"));
         fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "3.6.16", 3, 1, 0, List.of(), 5, null, Map.of()));
         assertThat(fixture.complaints()).hasSize(1);
     }
@@ -176,23 +168,19 @@ class DiagnosisTest {
     @Test
     void acceptsEtcdThatHidesItsSize() {
         fixture.etcdIs(new DiagnosisInput.Etcd("http://etcd-1", null, "", 40, 0, 0, List.of(), 0, null, Map.of()));
-        assertThat(fixture.complaints()).noneMatch(complaint -> complaint.contains(" etcd: "));
+        assertThat(fixture.complaints()).extracting(Finding::area).doesNotContain(Area.etcd);
     }
 
     @Test
     void warnsAboutLeaseWithoutTerm() {
         fixture.etcdIs(Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-2", 8)));
-        assertThat(fixture.complaints())
-                .containsExactly("warning lead: lead-2 is elected, and has not begun to decide. [TermEnded]");
+        assertThat(fixture.complaints()).satisfiesExactly(warning(Area.lead, RunbookEntry.TERM_ENDED, "lead-2"));
     }
 
     @Test
     void reportsBlockedLeadUntilOneLeads() {
         fixture.event("epoch-floor", null, "lead-2 does not lead: its epoch is 3");
-        assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem lead: A lead is elected, but must not decide: etcd and Kafka do not belong together. [epoch-floor]");
-        assertThat(fixture.details()).containsExactly("lead-2 does not lead: its epoch is 3.");
+        assertThat(fixture.complaints()).satisfiesExactly(problem(Area.lead, RunbookEntry.EPOCH_FLOOR, "lead-2", "3"));
         fixture.event("LeaderChanged", null, "lead-2 leads, epoch 6");
         assertThat(fixture.complaints()).isEmpty();
     }
@@ -214,29 +202,24 @@ class DiagnosisTest {
         }
         fixture.etcdIs(Fixture.member(List.of(), 0, new DiagnosisInput.LeaseHolder("lead-1", 8)));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning lead: QONNECT chose its lead 4 times within 10 min, and decided nothing during each change. [TermEnded]");
+                .satisfiesExactly(warning(Area.lead, RunbookEntry.TERM_ENDED, "4 times", "10 min"));
         fixture.secondsLater(3600);
-        assertThat(fixture.complaints()).noneMatch(c -> c.contains("chose its lead"));
+        assertThat(fixture.complaints()).noneSatisfy(warning(Area.lead, RunbookEntry.TERM_ENDED));
     }
 
     @Test
     void findsInboxThatLostItsEnd() {
         fixture.inboxEndsAt(3);
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem scoring: Changes of known applications are ignored, because Kafka has lost earlier ones. [InboxBehind]");
-        assertThat(fixture.details())
-                .containsExactly(
-                        "qonnect.specs.v1 ends at offset 3, but generation 3 was accepted from it: it was made anew, or lost its end.");
+                .satisfiesExactly(
+                        problem(Area.scoring, RunbookEntry.INBOX_BEHIND, Topics.SPECS, "offset 3", "generation 3"));
     }
 
     @Test
     void findsUnscoredWish() {
         fixture.wish(4);
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem scoring: The newest version of bookinfo cannot be placed yet, because no cluster is scored for it. [Nothing is scored]");
+                .satisfiesExactly(problem(Area.scoring, RunbookEntry.NOTHING_SCORED, "bookinfo"));
     }
 
     /**
@@ -249,13 +232,15 @@ class DiagnosisTest {
                 new DiagnosisInput.Group(Topics.SCORE_GROUP, null, List.of(), 2, 9, Fixture.AT.minusSeconds(59)),
                 new DiagnosisInput.Group(Topics.ASSESS_GROUP, null, List.of(), 0, 0, null));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem scoring: No instance of Streams takes in changes of applications. Neither accepted nor refused: 2 changes. [Nothing is scored]",
-                        "problem scoring: No instance of Streams follows the reports of clusters. [Nothing is scored]");
-        assertThat(fixture.details())
-                .containsExactly(
-                        "Consumer group qonnect-score: the oldest record that waits is of 2026-01-02T03:03:06Z, 60.0 s ago.",
-                        "Consumer group qonnect-assess: nothing waits yet.");
+                .satisfiesExactly(
+                        problem(
+                                Area.scoring,
+                                RunbookEntry.NOTHING_SCORED,
+                                "No instance",
+                                "2 changes",
+                                Topics.SCORE_GROUP,
+                                "60.0 s"),
+                        problem(Area.scoring, RunbookEntry.NOTHING_SCORED, "No instance", Topics.ASSESS_GROUP));
         assertThat(fixture.diagnosis().findings())
                 .noneMatch(f -> f.area() == Finding.Area.scoring && f.level() == Finding.Level.ok);
     }
@@ -267,8 +252,7 @@ class DiagnosisTest {
         assertThat(fixture.complaints()).isEmpty();
         fixture.secondsLater(60);
         assertThat(fixture.complaints())
-                .contains(
-                        "problem scoring: Streams is behind: it no longer follows the reports of clusters. [Nothing is scored]");
+                .anySatisfy(problem(Area.scoring, RunbookEntry.NOTHING_SCORED, "behind", Topics.ASSESS_GROUP));
     }
 
     @Test
@@ -276,20 +260,17 @@ class DiagnosisTest {
         fixture.groupsAre(
                 new DiagnosisInput.Group(Topics.SCORE_GROUP, "Not authorized to access group", List.of(), 0, 0, null));
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning scoring: Cannot check whether Streams takes in changes of applications. [Nothing is scored]");
-        assertThat(fixture.details())
-                .containsExactly(
-                        "Kafka's answer about the consumer group qonnect-score: Not authorized to access group.");
-        assertThat(advice()).containsExactly("Give this user the rights that `./qonnect acls operator` prints.");
+                .satisfiesExactly(
+                        warning(Area.scoring, RunbookEntry.NOTHING_SCORED, Topics.SCORE_GROUP, "Not authorized"));
+        assertThat(advice()).singleElement().asString().contains("`./qonnect acls operator`");
     }
 
     @Test
     void suggestsLogsCommandOnlyForOwnProcesses() {
         fixture.wish(4);
-        assertThat(advice()).singleElement().asString().endsWith(" what it says: `./qonnect logs streams-1`.");
+        assertThat(advice()).singleElement().asString().contains("`./qonnect logs streams-1`");
         fixture.partsWereStartedByOthers();
-        assertThat(advice()).singleElement().asString().endsWith(" what it says: the log of streams-1, where it runs.");
+        assertThat(advice()).singleElement().asString().contains("streams-1").doesNotContain("./qonnect logs");
     }
 
     private List<String> advice() {
@@ -308,9 +289,9 @@ class DiagnosisTest {
                         Topics.SPECS, 0, 12, "UNKNOWN_FIELD", List.of("no"), "k\u0007", 3, "00", "AAAA"));
         fixture.put(Topics.SCORE_SHEETS, "x", "not a sheet");
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning scoring: This version cannot read 1 message of other parts of QONNECT. [RecordUnreadable]",
-                        "warning scoring: A change that names no application was refused: no [SpecRefused]");
+                .satisfiesExactly(
+                        warning(Area.scoring, RunbookEntry.RECORD_UNREADABLE, "1 message"),
+                        warning(Area.scoring, RunbookEntry.SPEC_REFUSED));
     }
 
     /**
@@ -321,8 +302,7 @@ class DiagnosisTest {
     void clusterWithoutFirstReportIsNotLost() {
         fixture.put(Topics.CLUSTERS, "new", ClusterRegistration.open("new", Tier.fog, null, null, Map.of(), Map.of()));
         fixture.event("ClusterLost", "new", "new was never heard and counts as Lost");
-        assertThat(fixture.complaints())
-                .containsExactly("warning clusters: new has joined, but has never reported. [NotReady]");
+        assertThat(fixture.complaints()).satisfiesExactly(warning(Area.clusters, RunbookEntry.NOT_READY, "new"));
     }
 
     @Test
@@ -330,12 +310,12 @@ class DiagnosisTest {
         fixture.event("ClusterLost", "fog-cost", "fog-cost was silent for 6 s");
         fixture.event("MassFailure", null, "5 of 9 clusters fell silent at once");
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "problem clusters: Nothing fails over, because too many clusters fell silent at once. [MassFailure]",
-                        "problem clusters: fog-cost is lost. It has 1 component. [ClusterLost]");
+                .satisfiesExactly(
+                        problem(Area.clusters, RunbookEntry.MASS_FAILURE),
+                        problem(Area.clusters, RunbookEntry.CLUSTER_LOST, "fog-cost", "1 component"));
         fixture.event("LeaderChanged", null, "lead-2 leads");
-        fixture.event("MassFailure", null, "5 of 9 clusters are silent at once");
-        assertThat(fixture.details()).anyMatch(f -> f.contains("5 of 9 clusters are silent at once"));
+        fixture.event("MassFailure", null, "6 of 9 clusters are silent at once");
+        assertThat(fixture.complaints()).anySatisfy(problem(Area.clusters, RunbookEntry.MASS_FAILURE, "6 of 9"));
         fixture.event("MassFailureOver", null, "over");
         fixture.event("ClusterReturned", "fog-cost", "it is back");
         assertThat(fixture.complaints()).isEmpty();
@@ -353,7 +333,7 @@ class DiagnosisTest {
         fixture.secondsLater(60);
         assertThat(fixture.complaints())
                 .hasSize(9)
-                .contains(
-                        "problem clusters: fog-cost was last heard 61.0 s ago. It has 1 component. [ClusterSuspected]");
+                .anySatisfy(
+                        problem(Area.clusters, RunbookEntry.CLUSTER_SUSPECTED, "fog-cost", "61.0 s", "1 component"));
     }
 }

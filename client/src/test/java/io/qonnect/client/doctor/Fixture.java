@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A healthy federation with the nine clusters of the paper. Tests add faults to it. */
@@ -269,19 +268,10 @@ final class Fixture {
                 readings.all(now));
     }
 
-    /** Returns all findings that are not ok: level, area, sentence and runbook entry. */
-    List<String> complaints() {
+    /** Returns all findings that are not ok. */
+    List<Finding> complaints() {
         return diagnosis().findings().stream()
                 .filter(f -> f.level() != Finding.Level.ok)
-                .map(f -> f.level() + " " + f.area() + ": " + f.found() + " [" + f.runbook() + "]")
-                .toList();
-    }
-
-    /** Returns the details for operators of the findings that are not ok. */
-    List<String> details() {
-        return diagnosis().findings().stream()
-                .filter(f -> f.level() != Finding.Level.ok)
-                .flatMap(f -> Stream.ofNullable(f.detail()))
                 .toList();
     }
 }

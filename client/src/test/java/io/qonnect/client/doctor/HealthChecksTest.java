@@ -1,7 +1,10 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.problem;
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.Objective;
@@ -20,6 +23,7 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.TopicFinding;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.explain.RejectionKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +53,8 @@ class HealthChecksTest {
                 .extracting(Finding::harm)
                 .startsWith(Harm.down, Harm.atRisk, Harm.atRisk, Harm.operator)
                 .endsWith((Harm) null);
-        assertThat(first().found())
-                .startsWith("bookinfo/details is down since 2026-01-02T03:04:05Z (1.0 s): ")
-                .contains("its pod exits with code 1");
+        assertThat(first())
+                .satisfies(problem(Area.applications, RunbookEntry.COPY_FAILED, "bookinfo/details", "1.0 s", "code 1"));
         assertThat(first().since()).isEqualTo(Fixture.AT);
         assertThat(first().subjects()).containsExactly(Subject.of(Bookinfo.KEY, "details"));
         assertThat(fixture.diagnosis().healthy()).isFalse();
@@ -93,8 +96,13 @@ class HealthChecksTest {
 
         fixture.secondsLater(600);
         assertThat(fixture.complaints())
-                .contains(
-                        "warning applications: bookinfo/details in fog-cost has been starting for 10 min. [A copy does not go on]");
+                .anySatisfy(warning(
+                        Area.applications,
+                        RunbookEntry.COPY_STUCK,
+                        "bookinfo/details",
+                        "fog-cost",
+                        "starting",
+                        "10 min"));
     }
 
     @Test
@@ -104,15 +112,13 @@ class HealthChecksTest {
         fixture.report(STAMP, CopyCondition.Blocked, "NamespaceNotAllowed", "namespace x is of others");
 
         assertThat(fixture.complaints())
-                .singleElement()
-                .asString()
-                .startsWith("problem applications: ")
-                .contains(
-                        "bookinfo/details is down",
-                        "namespace x is of others",
-                        "bookinfo/reviews is down",
-                        "9 clusters are in another tier")
-                .endsWith("[NamespaceNotAllowed]");
+                .satisfiesExactly(problem(
+                        Area.applications,
+                        RunbookEntry.NAMESPACE_NOT_ALLOWED,
+                        "bookinfo/details",
+                        "namespace x",
+                        "bookinfo/reviews",
+                        RejectionKind.TIER_MISMATCH.predicate(9)));
     }
 
     @Test
@@ -120,8 +126,12 @@ class HealthChecksTest {
         fixture.decide(List.of(SERVING), List.of(pending("details", "Cordoned")));
 
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning applications: bookinfo/details serves in fog-cost and can go nowhere else: 9 clusters are cordoned. [Unschedulable]");
+                .satisfiesExactly(warning(
+                        Area.applications,
+                        RunbookEntry.UNSCHEDULABLE,
+                        "bookinfo/details",
+                        "fog-cost",
+                        RejectionKind.CORDONED.predicate(9)));
         assertThat(first().harm()).isEqualTo(Harm.atRisk);
     }
 

@@ -1,8 +1,11 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.tenant.KeptVersions;
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ComponentSpec;
@@ -31,10 +34,8 @@ class KeptLinkChecksTest {
         KeptVersions kept = key -> List.of(version(CALLER, 3), version(CALLER, 4), version(WEB, 5));
 
         assertThat(FindingStandards.checked(KeptLinkChecks.ofKeptVersions(view, kept)))
-                .extracting(Finding::found)
-                .singleElement()
-                .asString()
-                .startsWith("For a rollback to version 4, bookinfo keeps its link to db.bank");
+                .satisfiesExactly(
+                        warning(Area.connections, RunbookEntry.LINK_KEPT, "version 4", "bookinfo", "db.bank"));
 
         put(Topics.APPLICATIONS, version(CALLER, 6));
         assertThat(FindingStandards.checked(KeptLinkChecks.ofKeptVersions(view, kept)))

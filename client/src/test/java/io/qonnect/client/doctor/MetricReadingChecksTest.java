@@ -1,7 +1,10 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -45,28 +48,22 @@ class MetricReadingChecksTest {
                 "power.node",
                 Fact.builder(90.0, "W", FactState.Fresh, "label").build().withOverriddenReading(silent));
 
-        assertThat(findings())
-                .singleElement()
-                .asString()
-                .startsWith("warning: power.node of ")
-                .endsWith(": source meter has no value: HTTP 401.");
+        assertThat(fixture.complaints())
+                .satisfiesExactly(warning(Area.signals, RunbookEntry.SOURCE_SILENT, "power.node", "meter", "HTTP 401"));
     }
 
     @Test
     void namesCurrenciesThatLackARate() {
         has("cost.node", Fact.builder(1.0, "USD/h", FactState.Fresh, "declared").build());
-        assertThat(findings())
-                .singleElement()
-                .asString()
-                .startsWith("warning: Prices are in EUR (")
-                .contains(" and USD (");
+        assertThat(fixture.complaints())
+                .satisfiesExactly(warning(Area.signals, RunbookEntry.VALUES_NOT_COMPARABLE, "EUR", "USD"));
     }
 
     @Test
     void repeatsARecentRefusal() {
         fixture.event("ReadingRefused", null, "The reading is refused.");
-        assertThat(findings()).containsExactly("warning: A value that a source sent was refused, and has no effect.");
-        assertThat(fixture.details()).containsExactly("The reading is refused.");
+        assertThat(fixture.complaints())
+                .satisfiesExactly(warning(Area.signals, RunbookEntry.READING_REFUSED, "The reading"));
 
         fixture.secondsLater(3600);
         assertThat(findings()).isEmpty();
@@ -76,10 +73,9 @@ class MetricReadingChecksTest {
     void namesAClusterWithoutANodePriceUnlessItIsOwned() {
         ClusterProfile bare = PaperTestbed.profiles().get(0).withFacts(Map.of());
         fixture.put(Topics.CLUSTER_PROFILES, bare.cluster(), bare);
-        assertThat(findings())
-                .singleElement()
-                .asString()
-                .startsWith("warning: There is no node price for " + bare.cluster() + ",");
+        assertThat(fixture.complaints())
+                .satisfiesExactly(
+                        warning(Area.signals, RunbookEntry.VALUES_NOT_COMPARABLE, "node price", bare.cluster()));
         fixture.put(Topics.CLUSTER_PROFILES, bare.cluster(), bare.withLabels(Map.of(Billing.LABEL, Billing.OWNED)));
         assertThat(findings()).isEmpty();
     }

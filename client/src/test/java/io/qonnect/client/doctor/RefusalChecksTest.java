@@ -1,7 +1,10 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.RefusedVersion;
@@ -34,8 +37,7 @@ class RefusalChecksTest {
         refuse(letter(7, null).about(Bookinfo.KEY.toString(), FIELD));
 
         assertThat(fixture.complaints())
-                .containsExactly(
-                        "warning scoring: The last change of bookinfo was refused: " + PROBLEM + " [SpecRefused]");
+                .satisfiesExactly(warning(Area.scoring, RunbookEntry.SPEC_REFUSED, "bookinfo", PROBLEM));
         assertThat(refused()).isEqualTo(new RefusedVersion(Fixture.AT, FIELD, List.of(PROBLEM)));
 
         fixture.wish(8);
@@ -96,11 +98,11 @@ class RefusalChecksTest {
         refuse(letter(8, "tenant:bookinfo"));
         assertThat(fixture.complaints())
                 .hasSize(2)
-                .anyMatch(text -> text.contains("The new application shop was refused"));
+                .anySatisfy(warning(Area.scoring, RunbookEntry.SPEC_REFUSED, "new application shop"));
         assertThat(refused()).isNull();
 
         fixture.secondsLater(90_000);
-        assertThat(fixture.complaints()).noneMatch(text -> text.contains("refused"));
+        assertThat(fixture.complaints()).extracting(Finding::runbook).doesNotContain(RunbookEntry.SPEC_REFUSED);
     }
 
     private static DeadLetter letter(long offset, @Nullable String key) {

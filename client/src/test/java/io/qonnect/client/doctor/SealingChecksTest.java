@@ -1,13 +1,19 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.ok;
+import static io.qonnect.client.doctor.ExpectedFinding.problem;
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
@@ -71,10 +77,8 @@ class SealingChecksTest {
                         .wish(4));
     }
 
-    private List<String> findings() {
-        return FindingStandards.checked(SealingChecks.of(federation.input())).stream()
-                .map(finding -> finding.level() + ": " + finding.found())
-                .toList();
+    private List<Finding> findings() {
+        return FindingStandards.checked(SealingChecks.of(federation.input()));
     }
 
     @Test
@@ -89,9 +93,7 @@ class SealingChecksTest {
         announce(false, null);
         store(keys);
 
-        assertThat(findings())
-                .containsExactly(
-                        "ok: Secrets are sealed for the key " + keys.newest().id() + ".");
+        assertThat(findings()).satisfiesExactly(ok(Area.scoring, keys.newest().id()));
     }
 
     @Test
@@ -99,11 +101,7 @@ class SealingChecksTest {
         announce(false, "The key file /keys.json does not exist.");
 
         assertThat(federation.complaints())
-                .singleElement()
-                .asString()
-                .startsWith("problem scoring: Streams lacks the keys")
-                .endsWith("[SealingTrouble]");
-        assertThat(federation.details()).containsExactly("The key file /keys.json does not exist.");
+                .satisfiesExactly(problem(Area.scoring, RunbookEntry.SEALING_TROUBLE, "/keys.json"));
     }
 
     @Test
@@ -111,13 +109,13 @@ class SealingChecksTest {
         announce(true, "The key file /keys.json does not exist.");
         store(null);
 
-        assertThat(findings()).singleElement().asString().startsWith("ok");
+        assertThat(findings()).satisfiesExactly(ok(Area.scoring));
     }
 
     @Test
     void reportsAFailedBeginningForADay() {
         federation.event(EventReasons.SEALING_TROUBLE, null, "The key file /keys.json does not exist.");
-        assertThat(findings()).singleElement().asString().startsWith("warning: Streams could not begin");
+        assertThat(findings()).satisfiesExactly(warning(Area.scoring, RunbookEntry.SEALING_TROUBLE));
 
         federation.secondsLater(Duration.ofDays(1).toSeconds());
 
@@ -132,8 +130,8 @@ class SealingChecksTest {
         store(rotated);
 
         assertThat(findings())
-                .containsExactly("problem: The federation lacks the key "
-                        + rotated.newest().id() + ", so the Secrets of shop do not open.");
+                .satisfiesExactly(problem(
+                        Area.scoring, RunbookEntry.KEY_MISSING, rotated.newest().id(), "shop"));
     }
 
     @Test
@@ -141,12 +139,11 @@ class SealingChecksTest {
         announce(false, null);
         store(null);
         federation.event(EventReasons.SEALING_CHANGED, null, "turned on");
-        assertThat(findings()).singleElement().asString().startsWith("ok");
+        assertThat(findings()).satisfiesExactly(ok(Area.scoring));
 
         federation.secondsLater(300);
 
-        assertThat(findings())
-                .containsExactly("warning: The federation seals, and the Secrets of shop are stored in clear.");
+        assertThat(findings()).satisfiesExactly(warning(Area.versions, RunbookEntry.NOT_CONVERTED, "shop", "clear"));
     }
 
     @Test
@@ -155,38 +152,37 @@ class SealingChecksTest {
         heartbeat("fog-cost", null);
         store(keys);
         assertThat(findings())
-                .containsExactly(
-                        "warning: Sealing is undone, and the Secrets of shop are still sealed.",
-                        "warning: No component with Secrets can start or change in fog-cost, where the agent has no key.");
+                .satisfiesExactly(
+                        warning(Area.versions, RunbookEntry.NOT_CONVERTED, "shop", "sealed"),
+                        warning(Area.clusters, RunbookEntry.NO_AGENT_KEY, "fog-cost"));
 
         store(null);
 
-        assertThat(findings()).containsExactly("ok: Sealing is undone: Secrets are stored in clear.");
+        assertThat(findings()).satisfiesExactly(ok(Area.scoring, "undone"));
     }
 
     @Test
     void reportsALeadOfAnEarlierReleaseWhileItLeads() {
         announce(false, null);
         federation.barrierOfEarlierRelease(6);
-        assertThat(findings()).singleElement().asString().startsWith("problem: The lead is of a release");
+        assertThat(findings()).satisfiesExactly(problem(Area.versions, RunbookEntry.TOO_OLD_FOR_SEALING));
 
         federation.barrier(7, "s");
 
-        assertThat(findings()).singleElement().asString().startsWith("ok");
+        assertThat(findings()).satisfiesExactly(ok(Area.scoring));
     }
 
     @Test
     void leadsAWaitingComponentToTheKeysOrToItsAgent() {
-        for (String reason : List.of(PendingComponent.KEY_MISSING, PendingComponent.NO_AGENT_KEY)) {
+        for (String reason : List.of(PendingReason.KEY_MISSING.code(), PendingComponent.NO_AGENT_KEY)) {
             federation.decide(
                     List.of(Fixture.copy("details", CopyState.Serving)),
                     List.of(PendingComponent.of("details", Map.of(reason, 1), "as the lead says")));
 
-            assertThat(federation.complaints())
-                    .singleElement()
-                    .asString()
-                    .contains("bookinfo/details")
-                    .endsWith("[" + reason + "]");
+            assertThat(federation.complaints()).singleElement().satisfies(finding -> {
+                assertThat(finding.found()).contains("bookinfo/details");
+                assertThat(finding.runbook()).hasToString(reason);
+            });
         }
     }
 }

@@ -1,7 +1,10 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.topic.Topics;
@@ -44,11 +47,10 @@ class SourceChecksTest {
     @Test
     void namesTheSelectorTheRegionsAndTheRefusedKey() {
         fixture.publish("{'selector':{'region':'de'}," + CARBON + ",'problem':'HTTP 401: the key is refused'}");
-        assertThat(warnings())
+        assertThat(fixture.complaints())
                 .satisfiesExactly(
-                        found -> assertThat(found)
-                                .contains("Source grid reaches no cluster", "region=de", "eu-central-1"),
-                        found -> assertThat(found).contains("Source grid failed", "HTTP 401"));
+                        warning(Area.signals, RunbookEntry.SOURCE_UNMATCHED, "grid", "region=de", "eu-central-1"),
+                        warning(Area.signals, RunbookEntry.SOURCE_SILENT, "grid", "HTTP 401"));
         assertThat(findings(Finding.Level.ok)).isEmpty();
     }
 
@@ -73,7 +75,7 @@ class SourceChecksTest {
         assertThat(findings(Finding.Level.ok))
                 .last()
                 .asString()
-                .startsWith("Source grid for cloud-energy: carbon.intensity 300");
+                .containsSubsequence("grid", "cloud-energy", "carbon.intensity 300");
     }
 
     @Test
@@ -88,7 +90,8 @@ class SourceChecksTest {
     void showsAProblemWhileTheEarlierValueStillHolds() {
         fixture.publish("{'cluster':'fog-cost'," + VALUE + "}");
         fixture.publish("{'cluster':'fog-cost'," + CARBON + ",'problem':'HTTP 404'}");
-        assertThat(warnings()).singleElement().asString().contains("Source grid for fog-cost failed", "HTTP 404");
+        assertThat(fixture.complaints())
+                .satisfiesExactly(warning(Area.signals, RunbookEntry.SOURCE_SILENT, "grid", "fog-cost", "HTTP 404"));
     }
 
     @ParameterizedTest

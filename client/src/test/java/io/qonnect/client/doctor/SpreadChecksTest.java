@@ -1,8 +1,10 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.problem;
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
+import io.qonnect.client.doctor.Finding.Area;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
@@ -44,11 +46,8 @@ class SpreadChecksTest {
                 .run(20);
 
         assertThat(findings(fleet))
-                .extracting(Finding::level, Finding::found)
-                .containsExactly(
-                        tuple(
-                                Finding.Level.warning,
-                                "5 sites are offline: shop-2, shop-3, shop-4 and 2 more. They keep what they run, and catch up when they return."));
+                .satisfiesExactly(warning(
+                        Area.clusters, RunbookEntry.SITES_OFFLINE, "5 sites", "shop-2, shop-3, shop-4 and 2 more"));
     }
 
     @Test
@@ -60,11 +59,10 @@ class SpreadChecksTest {
                 .run(2);
 
         assertThat(findings(fleet))
-                .extracting(Finding::runbook, Finding::harm, Finding::found)
-                .containsExactly(tuple(
-                        RunbookEntry.SITES_FAIL,
-                        Harm.degraded,
-                        "shop/till is degraded: it fails in shop-2, shop-3: till ended with exit code 1."));
+                .singleElement()
+                .returns(Harm.degraded, Finding::harm)
+                .satisfies(warning(
+                        Area.applications, RunbookEntry.SITES_FAIL, "shop/till", "shop-2, shop-3", "exit code 1"));
     }
 
     @Test
@@ -87,13 +85,18 @@ class SpreadChecksTest {
                 .breakVersion()
                 .run(5);
 
-        assertThat(findings(fleet)).singleElement().satisfies(finding -> {
-            assertThat(finding.level()).isEqualTo(Finding.Level.problem);
-            assertThat(finding.found())
-                    .isEqualTo("The new version of shop failed in wave 1 of 2, and the version before it runs again.");
-            assertThat(finding.action()).contains("./qonnect resume shop");
-            assertThat(finding.detail()).contains("exit code 1");
-        });
+        assertThat(findings(fleet))
+                .singleElement()
+                .satisfies(problem(
+                        Area.applications,
+                        RunbookEntry.ROLLOUT_STALLED,
+                        "shop",
+                        "wave 1 of 2",
+                        "runs again",
+                        "exit code 1"))
+                .extracting(Finding::action)
+                .asString()
+                .contains("./qonnect resume shop");
     }
 
     @Test

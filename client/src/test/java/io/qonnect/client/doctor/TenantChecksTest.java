@@ -55,7 +55,7 @@ class TenantChecksTest {
         publish("a", "", "1500m");
 
         assertThat(findings()).singleElement().satisfies(finding -> {
-            assertThat(finding.found()).contains("1500m of CPU, and its quota is 1");
+            assertThat(finding.found()).containsSubsequence("1500m", "CPU", "quota is 1");
             assertThat(finding.action()).contains("spec.quota.cpu", "hub/main", "1500m");
         });
     }

@@ -2,6 +2,7 @@ package io.qonnect.client.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.topic.Topics;
@@ -60,6 +61,7 @@ class UndoneDutyFinderTest {
 
     private boolean missesTheLead() {
         return fixture.complaints().stream()
-                .anyMatch(text -> text.startsWith("problem lead: QONNECT makes no decisions."));
+                .anyMatch(finding ->
+                        finding.level() == Finding.Level.problem && finding.runbook() == RunbookEntry.TERM_ENDED);
     }
 }

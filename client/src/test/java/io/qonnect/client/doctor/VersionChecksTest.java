@@ -1,7 +1,10 @@
 package io.qonnect.client.doctor;
 
+import static io.qonnect.client.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.doctor.Finding.Area;
+import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.decision.CopyBuilder;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.topic.Topics;
@@ -59,10 +62,15 @@ class VersionChecksTest {
                 null));
 
         assertThat(fixture.diagnosis().findings())
-                .filteredOn(finding -> finding.area() == Finding.Area.versions)
-                .extracting(Finding::found)
-                .containsExactly("Behind version 1.1.0: the Streams instance streams-1 (an earlier version),"
-                        + " the Streams instance streams-v2 (1.1.0-rc.1), the standby lead-2 (1.0.0).");
+                .filteredOn(Finding::area, Area.versions)
+                .satisfiesExactly(warning(
+                        Area.versions,
+                        RunbookEntry.VERSIONS_DIFFER,
+                        "1.1.0",
+                        "streams-1",
+                        "streams-v2 (1.1.0-rc.1)",
+                        "lead-2 (1.0.0)"))
+                .allSatisfy(finding -> assertThat(finding.found()).doesNotContain("streams-3", "lead-3"));
     }
 
     @Test

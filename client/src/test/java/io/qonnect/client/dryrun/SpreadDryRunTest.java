@@ -7,12 +7,14 @@ import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.DryRunResult.Place;
 import io.qonnect.client.view.SiteChanges;
+import io.qonnect.client.view.WavePlan;
 import io.qonnect.client.whatif.ConsumptionEstimator;
 import io.qonnect.client.whatif.SettledFederation;
 import io.qonnect.client.whatif.SpreadFederation;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.qos.explain.RejectionSummary;
+import io.qonnect.qos.explain.RejectionKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
@@ -96,9 +98,8 @@ class SpreadDryRunTest {
         DryRunResult result = dryRun(ALL_SITES + ", replicas: 2", WAVES);
 
         assertThat(result.waves())
-                .singleElement()
-                .satisfies(plan -> assertThat(plan.text())
-                        .startsWith("web would get the version in waves: 1 site first, then 12, then 37."));
+                .extracting(WavePlan::component, WavePlan::copies)
+                .containsExactly(tuple("web", List.of(1, 12, 37)));
         ConsumptionEstimator.Comparison perHour = ConsumptionEstimator.compare(
                 federation.state(),
                 version(ALL_SITES + ", replicas: 2", WAVES),
@@ -116,15 +117,17 @@ class SpreadDryRunTest {
 
         assertThat(result.waves()).isEmpty();
         assertThat(Objects.requireNonNull(result.places().get(0).sites()).exceptions())
-                .extracting(SiteChanges.Group::text)
+                .extracting(
+                        SiteChanges.Group::kind,
+                        group -> group.clusters().size(),
+                        group -> group.clusters().get(0))
                 .containsExactly(
-                        "8 sites would get a copy: shop-0, shop-1, shop-2, shop-4, shop-5 and 3 more.",
-                        "1 site would match, but could not get a copy: shop-3.");
+                        tuple(SiteChanges.Kind.Starts, 8, "shop-0"), tuple(SiteChanges.Kind.Waits, 1, "shop-3"));
         AppExplanation.ComponentExplanation web =
                 result.explanation().components().get(0);
         assertThat(web.sites()).isEqualTo(8);
-        assertThat(RejectionSummary.of(Objects.requireNonNull(web.scores())).text())
-                .isEqualTo("1 cluster is cordoned, 5 are in another tier");
+        assertThat(Objects.requireNonNull(web.scores()).reasons())
+                .isEqualTo(Map.of(RejectionKind.CORDONED.code(), 1, RejectionKind.TIER_MISMATCH.code(), 5));
     }
 
     @Test

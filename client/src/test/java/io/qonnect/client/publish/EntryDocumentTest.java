@@ -7,6 +7,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.backup.Backup;
 import io.qonnect.client.backup.TestBackups;
 import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.IngressAddressWarnings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -144,17 +145,14 @@ class EntryDocumentTest {
     @Test
     void remarksOnAnEntryThatWouldLoseItsAddress() {
         assertThat(remarks(example().replace(FIELD, "")))
-                .singleElement()
-                .asString()
-                .startsWith("When web moves, users lose the address of its entry (Service web, Ingress web).");
+                .containsExactly(WarningCode.ADDRESS_LOST.of("web", "Service web, Ingress web"));
         assertThat(remarks(example())).isEmpty();
         assertThat(remarks(with("placement: {clusterAffinity: {clusterNames: [a]}}")))
                 .isEmpty();
     }
 
-    private static List<String> remarks(String document) {
-        return Warning.texts(
-                IngressAddressWarnings.of(read(document).orElseThrow().spec()));
+    private static List<Warning> remarks(String document) {
+        return IngressAddressWarnings.of(read(document).orElseThrow().spec());
     }
 
     private static void assertRefused(String document, String message) {

@@ -2,6 +2,8 @@ package io.qonnect.client.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.view.DrainStep.Stage;
+import io.qonnect.client.view.OperationProgress.Outcome;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -10,6 +12,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.TestRecords;
@@ -21,11 +24,13 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.explain.RejectionKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterDrainStatusTest {
@@ -38,9 +43,7 @@ class ClusterDrainStatusTest {
     @Test
     void emptyClusterIsDone() {
         barrier();
-        assertThat(leaving())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.Done, List.of("fog-cost is empty: no copy is left there")));
+        assertDrain(Outcome.Done);
     }
 
     @Test
@@ -57,13 +60,8 @@ class ClusterDrainStatusTest {
                 List.of());
         decide("zoo", List.of(copy("web", "fog-cost", CopyState.Retired)), List.of(), List.of());
 
-        assertThat(leaving())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.Waiting,
-                        List.of(
-                                "shop api goes to fog-energy (Serving there, Draining here)",
-                                "shop web waits for its turn",
-                                "zoo web is being removed")));
+        assertDrain(Outcome.Waiting, Stage.Moving, Stage.Queued, Stage.Removing);
+        assertThat(leaving().sentences().get(0)).containsSubsequence("shop api", "fog-energy", "Serving", "Draining");
     }
 
     /**
@@ -84,7 +82,7 @@ class ClusterDrainStatusTest {
                 List.of(choice("batch", "fog-cost"), choice("bill", "fog-energy")),
                 List.of(PendingComponent.of(
                         "batch",
-                        Map.of(PendingComponent.JOB_RUNS, 1),
+                        Map.of(PendingReason.JOB_RUNS.code(), 1),
                         "batch stays in fog-cost until its Job load has finished")));
         ComponentReport report = ComponentReport.builder(
                         AppKey.parse("shop").component("bill"), new Stamp(reportedEpoch, 1), 1, CopyCondition.Available)
@@ -94,28 +92,24 @@ class ClusterDrainStatusTest {
                 .build();
         put(Topics.reports("fog-cost"), "component/" + report.component(), Report.of("i", 1, report));
 
-        assertThat(leaving())
-                .isEqualTo(new OperationProgress(
-                        OperationProgress.Outcome.Waiting,
-                        List.of(
-                                "shop batch waits for a Job: batch stays in fog-cost until its Job load has finished",
-                                "shop bill waits for a Job: it stays until Job bill-29454360 has finished"),
-                        "It goes on when the Job has finished; drain fog-cost --force ends the Job."));
+        assertDrain(Outcome.Waiting, Stage.AwaitsJob, Stage.AwaitsJob);
+        assertThat(leaving().sentences())
+                .asString()
+                .containsSubsequence("shop batch", "load", "shop bill", "bill-29454360");
+        assertThat(leaving().help()).contains("drain fog-cost --force");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {PendingComponent.PAUSED, PendingComponent.IN_FORCE})
-    void doesNotWaitForAHoldThatSomebodyMustEnd(String hold) {
+    @EnumSource(names = {"PAUSED", "IN_FORCE"})
+    void doesNotWaitForAHoldThatSomebodyMustEnd(PendingReason hold) {
         barrier();
         decide(
                 "shop",
                 List.of(copy("web", "fog-cost", CopyState.Serving)),
                 List.of(choice("web", "fog-cost")),
-                List.of(PendingComponent.of("web", Map.of(hold, 1), "web stays in fog-cost")));
+                List.of(PendingComponent.of("web", Map.of(hold.code(), 1), "web stays in fog-cost")));
 
-        assertThat(leaving())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.Pending, List.of("shop web is held: web stays in fog-cost")));
+        assertDrain(Outcome.Pending, Stage.Held);
     }
 
     @Test
@@ -130,12 +124,9 @@ class ClusterDrainStatusTest {
                         Map.of("TierMismatch", 6, "InsufficientCapacity", 2),
                         "fog-cost is being drained; no other cluster can take it now")));
 
-        assertThat(leaving())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.Pending,
-                        List.of(
-                                "shop web can go nowhere now: fog-cost is being drained; no other cluster can take it now"
-                                        + " (2 clusters have no room, 6 are in another tier)")));
+        assertDrain(Outcome.Pending, Stage.Stuck);
+        assertThat(leaving().sentences().get(0))
+                .contains(RejectionKind.NO_ROOM.predicate(2), RejectionKind.TIER_MISMATCH.predicate(6));
     }
 
     @Test
@@ -143,10 +134,7 @@ class ClusterDrainStatusTest {
         barrier();
         decide("shop", List.of(copy("web", "fog-cost", CopyState.Retired)), List.of(), List.of());
 
-        assertThat(leaving())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.OpenOnLostCluster,
-                        List.of("shop web is still to be removed: the cluster is not ready")));
+        assertDrain(Outcome.OpenOnLostCluster, Stage.NotReady);
         assertThat(ClusterDrainStatus.of(view, "fog-cost").canAllBeForgotten()).isTrue();
         assertThat(ClusterDrainStatus.of(view, "fog-cost").lines()).containsExactly("shop web: Retired");
     }
@@ -161,10 +149,8 @@ class ClusterDrainStatusTest {
         decide("shop", List.of(), List.of(), List.of(), List.of(new RetainedVolumeClaims("store", "fog-cost", "data")));
 
         String left = "shop store left its data there, in its claims data";
-        assertThat(leaving())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.DataLeft,
-                        List.of("fog-cost is not empty: nothing runs there any more, but data is there", left)));
+        assertDrain(Outcome.DataLeft);
+        assertThat(leaving().sentences()).hasSize(2).endsWith(left);
         assertThat(ClusterDrainStatus.of(view, "fog-cost").isEmpty()).isFalse();
         assertThat(ClusterDrainStatus.of(view, "fog-cost").onlyData()).isTrue();
         assertThat(ClusterDrainStatus.of(view, "fog-cost").lines()).containsExactly(left);
@@ -177,10 +163,8 @@ class ClusterDrainStatusTest {
         decide("shop", List.of(), List.of(), List.of(), List.of(new RetainedVolumeClaims("store", "fog-cost", "data")));
         decide("zoo", List.of(copy("web", "fog-cost", CopyState.Retired)), List.of(), List.of());
 
-        assertThat(leaving())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.Waiting,
-                        List.of("zoo web is being removed", "shop store left its data there, in its claims data")));
+        assertDrain(Outcome.Waiting, Stage.Removing);
+        assertThat(leaving().sentences()).hasSize(2).last().asString().contains("shop store");
     }
 
     /** If a copy with data on a lost cluster could not be forgotten, the cluster could never be removed. */
@@ -247,5 +231,12 @@ class ClusterDrainStatusTest {
 
     private void put(String topic, String key, Object value) {
         view.accept(TopicRecord.withoutHeaders(topic, 0, offset++, AT.toEpochMilli(), key, Json.bytes(value)));
+    }
+
+    private void assertDrain(Outcome outcome, Stage... stages) {
+        assertThat(leaving().outcome()).isEqualTo(outcome);
+        assertThat(ClusterDrainStatus.of(view, "fog-cost").steps())
+                .extracting(DrainStep::stage)
+                .containsExactly(stages);
     }
 }

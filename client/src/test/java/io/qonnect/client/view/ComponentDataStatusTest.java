@@ -37,9 +37,10 @@ class ComponentDataStatusTest {
                         .components()
                         .get(0)
                         .now())
-                .containsExactly("db has its data in fog-energy (206 MiB, predicted pause 20 s).");
-        assertThat(drain().sentences())
-                .containsExactly("shop db waits for its turn to move with its data (206 MiB, predicted pause 20 s)");
+                .singleElement()
+                .asString()
+                .containsSubsequence(HOME, "206 MiB", "20 s");
+        assertThat(drain().sentences()).containsExactly("shop db " + data().describeWait());
     }
 
     @ParameterizedTest
@@ -59,10 +60,10 @@ class ComponentDataStatusTest {
         assertThat(IncidentFinder.find(federation.view(), any -> true, federation.now()))
                 .isEmpty();
         assertThat(drain().outcome()).isEqualTo(Outcome.Waiting);
-        assertThat(drain().sentences())
-                .singleElement()
-                .asString()
-                .startsWith("shop db moves with its data from fog-energy to ");
+        assertThat(drain().sentences()).singleElement().asString().startsWith("shop db " + data().summary());
+        assertThat(data().move())
+                .returns(HOME, ComponentDataStatus.Move::source)
+                .returns(step, ComponentDataStatus.Move::step);
         assertThat(federation.view().moves(APP)).hasSize(2);
         assertWaitsAreExtended(true);
     }
@@ -82,7 +83,7 @@ class ComponentDataStatusTest {
         assertThat(status.troubles()).isEmpty();
         assertThat(List.of(drain(), federation.publication())).allSatisfy(progress -> {
             assertThat(progress.outcome()).isEqualTo(Outcome.Waiting);
-            assertThat(progress.sentences()).singleElement().asString().contains("waits for its turn");
+            assertThat(progress.sentences()).singleElement().asString().contains(data().describeWait());
         });
         assertWaitsAreExtended(true);
     }
@@ -100,10 +101,7 @@ class ComponentDataStatusTest {
 
         assertThat(drain().outcome()).isEqualTo(Outcome.Done);
         assertWaitsAreExtended(false);
-        assertThat(drain().sentences())
-                .last()
-                .asString()
-                .startsWith("shop db keeps old claims in fog-energy until 1970-01-08T");
+        assertThat(drain().sentences()).last().asString().containsSubsequence("shop db", HOME, "1970-01-08T");
         assertThat(ClaimStatus.all(federation.view()))
                 .filteredOn(claim -> claim.cluster().equals(HOME))
                 .singleElement()
@@ -143,8 +141,7 @@ class ComponentDataStatusTest {
                         "CopyServing",
                         "OldClaimsExpired");
         assertThat(brief.events().get(0).message()).contains("206 MiB, predicted pause 20 s");
-        assertThat(brief.events().get(3).message())
-                .contains("was stopped for", "Its old claims in fog-energy stay until");
+        assertThat(brief.events().get(3).message()).containsSubsequence("stopped", HOME, "until");
     }
 
     @ParameterizedTest
@@ -153,10 +150,8 @@ class ComponentDataStatusTest {
         federation.drain().runUntil(step).fail("The disk is full.").run(2);
 
         assertThat(drain().outcome()).isEqualTo(Outcome.Waiting);
-        assertThat(drain().sentences())
-                .singleElement()
-                .asString()
-                .contains("The disk is full. All its data is in fog-energy", "next attempt");
+        assertThat(drain().sentences()).singleElement().asString().containsSubsequence("disk is full", HOME);
+        assertThat(data().retriesSoon()).isTrue();
         assertWaitsAreExtended(true);
         assertThat(federation.events())
                 .filteredOn(event -> event.severity() == Event.Severity.Warning)
@@ -181,8 +176,9 @@ class ComponentDataStatusTest {
         }
 
         assertThat(drain().outcome()).isEqualTo(Outcome.Pending);
-        assertThat(federation.publication().outcome()).isEqualTo(Outcome.Pending);
-        assertThat(drain().sentences().get(0)).endsWith("only when the application is resumed or changed");
+        assertThat(federation.publication().outcome()).isEqualTo(Outcome.LeftAlone);
+        assertThat(drain().sentences().get(0)).endsWith(data().failure());
+        assertThat(data().needsResume()).isTrue();
         assertWaitsAreExtended(false);
     }
 
@@ -242,5 +238,22 @@ class ComponentDataStatusTest {
                 .singleElement()
                 .asString()
                 .contains("by hand");
+    }
+
+    @Test
+    void aMoveByHandThatIsGivenUpNeedsAResume() {
+        MoveByHand move = new MoveByHand(APP, "db", "fog-cost");
+        federation.publish(move.applyTo(DataFederation.spec("", "")));
+
+        for (int i = 0; i < DataStatus.MAX_FAILED_PAUSES; i++) {
+            federation.runUntil(Step.Save).fail("The disk is full.").run(2);
+        }
+
+        assertThat(move.progress(federation.view(), federation.publication()).outcome())
+                .isEqualTo(Outcome.LeftAlone);
+    }
+
+    private ComponentDataStatus data() {
+        return Objects.requireNonNull(federation.db().data());
     }
 }

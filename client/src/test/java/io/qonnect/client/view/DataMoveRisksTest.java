@@ -90,6 +90,15 @@ class DataMoveRisksTest {
     }
 
     @Test
+    void aWorkloadThatTheAgentReportsTooIsOneRisk() {
+        federation.show(backup("shop", "data-db-0")).measure("the CronJob dump mounts the claim data-db-0");
+
+        assertThat(risks()).extracting(PlacementRisk::kind).containsExactly(PlacementRisk.Kind.DataCannotMove);
+        federation.measure(null);
+        assertThat(risks()).extracting(PlacementRisk::kind).containsExactly(PlacementRisk.Kind.ForeignClaimUser);
+    }
+
+    @Test
     void saysAfterAMoveThatTheWorkloadSeesOutdatedData() {
         Wish backup = backup("shop", "data-db-0");
         Decision moved = federation.show(backup).drain().run(30).decision();

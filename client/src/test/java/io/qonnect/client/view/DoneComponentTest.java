@@ -52,9 +52,8 @@ class DoneComponentTest {
         ClusterDrainStatus there = ClusterDrainStatus.of(view, "fog-cost");
         assertThat(there.canAllBeForgotten()).isTrue();
         assertThat(there.drainProgress())
-                .isEqualTo(OperationProgress.of(
-                        OperationProgress.Outcome.OpenOnLostCluster,
-                        List.of("bookinfo details has done its work there, and waits for the cluster to return")));
+                .returns(OperationProgress.Outcome.OpenOnLostCluster, OperationProgress::outcome);
+        assertThat(there.steps()).extracting(DrainStep::stage).containsExactly(DrainStep.Stage.Done);
     }
 
     @Test
@@ -68,7 +67,8 @@ class DoneComponentTest {
         decide(1, List.of());
 
         assertThat(OperationProgress.ofSpec(view, Bookinfo.KEY, 1, wish.hash()))
-                .isEqualTo(OperationProgress.of(OperationProgress.Outcome.Done, List.of("details has done its work")));
+                .returns(OperationProgress.Outcome.Done, OperationProgress::outcome);
+        assertThat(ComponentStatus.of(view, Bookinfo.KEY)).singleElement().matches(ComponentStatus::finished);
         assertThat(AppStatus.of(view, Bookinfo.KEY).serving()).isEqualTo(1);
     }
 

@@ -29,6 +29,7 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.status.HealthCause;
+import io.qonnect.qos.explain.RejectionKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,10 +136,11 @@ class HealthAssessorTest {
                 Event.of(now, Event.Severity.Warning, EventReasons.CLUSTER_LOST, "lead-1", null, null, "fog", ""));
 
         assertThat(component().health())
-                .isEqualTo(Health.of(
-                        HealthCause.ClusterSilent,
-                        START,
-                        "fog is lost; whether the pods there still serve is not known"));
+                .returns(HealthCause.ClusterSilent, Health::cause)
+                .returns(START, Health::since)
+                .extracting(Health::reason)
+                .asString()
+                .containsSubsequence("fog", "lost");
     }
 
     @Test
@@ -149,7 +151,7 @@ class HealthAssessorTest {
         beat(false);
 
         assertThat(component().health().since()).isEqualTo(START);
-        assertThat(component().health().reason()).startsWith("the API server of fog does not answer");
+        assertThat(component().health().reason()).containsSubsequence("API server", "fog");
     }
 
     @Test
@@ -202,7 +204,11 @@ class HealthAssessorTest {
                         List.of(copy("web", "cloud", CopyState.Preparing), copy("web", "fog", CopyState.Stranded)))
                 .outages(List.of(new Outage("web", "fog", true, START, null, null))));
         assertThat(component().health())
-                .isEqualTo(Health.of(HealthCause.ClusterLost, START, "fog was lost; it starts in cloud"));
+                .returns(HealthCause.ClusterLost, Health::cause)
+                .returns(START, Health::since)
+                .extracting(Health::reason)
+                .asString()
+                .containsSubsequence("fog", "cloud");
 
         now = now.plusSeconds(20);
         report("cloud", report(CopyCondition.Progressing, 1, 3, null));
@@ -226,8 +232,11 @@ class HealthAssessorTest {
         decide(with -> with.copies(copies.subList(1, 2))
                 .pending(List.of(PendingComponent.of("db", Map.of("TierMismatch", 2), ""))));
         assertThat(application().health())
-                .isEqualTo(Health.of(
-                        HealthCause.Incomplete, now, "db never ran: no cluster fits: 2 clusters are in another tier"));
+                .returns(HealthCause.Incomplete, Health::cause)
+                .returns(now, Health::since)
+                .extracting(Health::reason)
+                .asString()
+                .containsSubsequence("db", RejectionKind.TIER_MISMATCH.predicate(2));
     }
 
     private FederationView view() {

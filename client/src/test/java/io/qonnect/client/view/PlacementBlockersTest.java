@@ -21,7 +21,7 @@ class PlacementBlockersTest {
                 "front", Map.of("a", "no image", "b", "no image", "c", "no image"), "back", Map.of("a", "no image"));
 
         assertThat(PlacementBlockers.failureMessages(decision(List.of(front), failures)))
-                .containsExactly("front failed 3 times and is left alone", "back in a: no image");
+                .containsExactly(front.message(), "back in a: no image");
         assertThat(PlacementBlockers.failureMessages(decision(List.of(), Map.of())))
                 .isEmpty();
     }

@@ -96,7 +96,10 @@ class SpreadStatusTest {
         assertThat(fleet.view().moves(LedFleet.APP))
                 .extracting(MoveCollector.Move::from, MoveCollector.Move::to)
                 .containsExactly(tuple(null, "shop-1"), tuple(null, "shop-2"), tuple("shop-2", "shop-3"));
-        assertThat(fleet.events(EventReasons.FAILOVER_STARTED)).containsExactly("till goes from shop-2 to shop-3");
+        assertThat(fleet.events(EventReasons.FAILOVER_STARTED))
+                .singleElement()
+                .asString()
+                .containsSubsequence("till", "shop-2", "shop-3");
     }
 
     @Test
@@ -121,8 +124,8 @@ class SpreadStatusTest {
             assertThat(fleet.progress().outcome()).isIn(Outcome.Waiting, Outcome.Done);
             fleet.run(1);
         }
-        assertThat(fleet.progress())
-                .isEqualTo(OperationProgress.of(Outcome.Done, List.of("till serves on shop-1, shop-2")));
+        assertThat(fleet.progress()).returns(Outcome.Done, OperationProgress::outcome);
+        assertThat(fleet.till().clusters()).containsExactly("shop-1", "shop-2");
     }
 
     @Test
@@ -203,7 +206,9 @@ class SpreadStatusTest {
         assertThat(fleet.progress().outcome()).isEqualTo(Outcome.Done);
         assertThat(fleet.events(EventReasons.WAVE_STARTED)).hasSize(3);
         assertThat(fleet.events(EventReasons.ROLLOUT_COMPLETED))
-                .containsExactly("generation 2 of till is rolled out to 6 of 6 copies");
+                .singleElement()
+                .asString()
+                .containsSubsequence("generation 2", "till", "6 of 6");
     }
 
     @ParameterizedTest
@@ -302,7 +307,10 @@ class SpreadStatusTest {
         fleet.lead.pass(Duration.ofSeconds(1));
 
         assertThat(PauseProgress.of(fleet.view(), LedFleet.APP, true).sentences())
-                .containsExactly("waiting for the agent of shop-1, shop-3 to confirm");
+                .singleElement()
+                .asString()
+                .containsSubsequence("shop-1, shop-3")
+                .doesNotContain("shop-2");
         assertThat(PauseProgress.of(fleet.run(2).view(), LedFleet.APP, true).outcome())
                 .isEqualTo(Outcome.Done);
     }

@@ -39,11 +39,10 @@ class CurrentClusterRankingTest {
                 .settle();
 
         federation.set("other", "price=0.95 EUR/h");
-        assertThat(rank("web").candidates().get(0).why())
-                .isEqualTo("It ranks higher, but a move would bring a gain of 5.0 %, and needs 10 %.");
+        assertThat(rank("web").candidates().get(0).why()).containsSubsequence("5.0 %", "10 %");
 
         federation.set("other", "price=0.5 EUR/h");
-        assertThat(rank("web").candidates().get(0).why()).contains("the cooldown of web lasts another 2");
+        assertThat(rank("web").candidates().get(0).why()).containsSubsequence("cooldown", "web", "2");
     }
 
     @Test

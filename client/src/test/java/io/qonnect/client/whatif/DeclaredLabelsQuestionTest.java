@@ -1,8 +1,10 @@
 package io.qonnect.client.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.qos.explain.RejectionKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,9 +29,8 @@ class DeclaredLabelsQuestionTest {
                 federation.state(), AppKey.parse("shop").component("web"), SettledFederation.NOW);
 
         assertThat(ranking.rejected())
-                .singleElement()
-                .satisfies(rejected ->
-                        assertThat(rejected.why()).startsWith("cheap only reports the label jurisdiction=eu"));
+                .extracting(CurrentClusterRanking.Rejected::cluster, CurrentClusterRanking.Rejected::code)
+                .containsExactly(tuple("cheap", RejectionKind.LABEL_NOT_DECLARED.code()));
     }
 
     @Test
@@ -38,6 +39,10 @@ class DeclaredLabelsQuestionTest {
                 federation.state(), WhatIfQuestion.ofLostClusters("declared"), SettledFederation.NOW);
 
         assertThat(answer.moves()).isEmpty();
-        assertThat(answer.toString()).contains("cheap only reports the label jurisdiction=eu");
+        assertThat(answer.unplaced())
+                .map(WhatIfAnswer.Unplaced::why)
+                .singleElement()
+                .asString()
+                .containsSubsequence("cheap", "jurisdiction=eu");
     }
 }

@@ -9,6 +9,7 @@ import io.qonnect.client.advice.Advisor;
 import io.qonnect.client.view.SiteChanges;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Rollout;
+import io.qonnect.qos.explain.RejectionKind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -103,8 +104,10 @@ class SpreadWhatIfTest {
                 .withAdded(List.of(new WhatIfQuestion.AddedCluster("shop-9", "shop-0"))));
 
         assertThat(answer.sites().get(0).sites().exceptions())
-                .extracting(SiteChanges.Group::text)
-                .containsExactly("1 site would get a copy: shop-9.", "1 site would lose the copy: shop-1.");
+                .extracting(SiteChanges.Group::kind, SiteChanges.Group::clusters)
+                .containsExactly(
+                        tuple(SiteChanges.Kind.Starts, List.of("shop-9")),
+                        tuple(SiteChanges.Kind.Stops, List.of("shop-1")));
         assertThat(answer.blocked()).isEmpty();
         assertThat(answer.before().money()).containsEntry("EUR", 0.6);
         assertThat(answer.change().money()).containsEntry("EUR", 0.2);
@@ -181,8 +184,10 @@ class SpreadWhatIfTest {
 
         assertThat(ranking.sites()).isEqualTo(5);
         assertThat(ranking.ruledOut())
-                .extracting(CurrentClusterRanking.RuledOut::text)
-                .containsExactly("5 clusters are in another tier");
+                .extracting(
+                        CurrentClusterRanking.RuledOut::code,
+                        group -> group.clusters().size())
+                .containsExactly(tuple(RejectionKind.TIER_MISMATCH.code(), 5));
     }
 
     @ParameterizedTest

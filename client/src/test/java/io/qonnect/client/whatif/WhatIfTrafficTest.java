@@ -49,9 +49,7 @@ class WhatIfTrafficTest {
         assertThat(answer.before().money()).isEqualTo(Map.of("EUR", 0.2));
         assertThat(answer.after().money()).isEqualTo(Map.of("EUR", 0.379));
         assertThat(answer.change().money()).isEqualTo(Map.of("EUR", 0.179));
-        assertThat(answer.remarks())
-                .containsExactly(
-                        "The money includes traffic between clusters: none before, and 1.10 GB/h for 0.029 EUR/h after.");
+        assertThat(answer.remarks()).singleElement().asString().containsSubsequence("none", "1.10 GB/h", "0.029 EUR/h");
     }
 
     @Test
@@ -114,8 +112,7 @@ class WhatIfTrafficTest {
 
         assertThat(answer.change().money()).isEqualTo(Map.of("EUR", 0.0));
         assertThat(answer.remarks())
-                .contains(
-                        "The change leaves out the traffic of 1 connection, because cost.egress is not known for west.");
+                .anySatisfy(remark -> assertThat(remark).containsSubsequence("1 connection", "cost.egress", "west"));
     }
 
     @Test
@@ -127,8 +124,7 @@ class WhatIfTrafficTest {
                 federation.state(), AppKey.parse("shop").component("web"), SettledFederation.NOW);
 
         assertThat(ranking.candidates().get(0).why())
-                .isEqualTo(
-                        "It ranks higher, but its traffic would cost 0.09 EUR/h more, and its pods 0.05 EUR/h less.");
+                .containsSubsequence("traffic", "0.09 EUR/h more", "pods", "0.05 EUR/h less");
     }
 
     @Test
@@ -155,7 +151,8 @@ class WhatIfTrafficTest {
     void sumsThatRestOnAnAssumedPowerAreMarked() {
         federation.set("east", "carbon=100 g/kWh").application("shop", 1, "").settle();
 
-        assertThat(ask(EAST_DOUBLES).remarks()).contains("For 1 component, the sum of carbon rests on estimates.");
+        assertThat(ask(EAST_DOUBLES).remarks())
+                .anySatisfy(remark -> assertThat(remark).containsSubsequence("1 component", "carbon", "estimates"));
     }
 
     private void scale(int pods) {

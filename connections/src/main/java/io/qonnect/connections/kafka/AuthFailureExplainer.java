@@ -1,5 +1,6 @@
 package io.qonnect.connections.kafka;
 
+import io.qonnect.kb.text.Phrases;
 import java.util.Optional;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -43,6 +44,6 @@ public final class AuthFailureExplainer {
                 reason = message.lines().findFirst().orElse(reason);
             }
         }
-        return reason.endsWith(".") ? reason.substring(0, reason.length() - 1) : reason;
+        return Phrases.clause(reason);
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.connections.kafka;
 
 import io.qonnect.connections.TextFileReader;
 import io.qonnect.kb.problem.DidYouMean;
+import io.qonnect.kb.text.Phrases;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -219,7 +220,7 @@ public final class KafkaClientConfigReader {
         for (Throwable t = refused; t != null; t = t.getCause()) {
             String message = String.valueOf(t.getMessage());
             if (!message.startsWith("Failed to c")) {
-                reasons.add(message.lines().findFirst().orElse(message).replaceFirst("\\.$", ""));
+                reasons.add(Phrases.clause(message.lines().findFirst().orElse(message)));
             }
         }
         return String.join(": ", reasons.subList(0, Math.min(2, reasons.size())));

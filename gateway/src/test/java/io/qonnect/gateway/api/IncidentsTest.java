@@ -25,7 +25,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.DecisionBuilder;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -235,7 +235,7 @@ class IncidentsTest {
 
     @Test
     void asksForTheClusterThatHasTheData() {
-        loseFogEnergy().strand(PAPER, Map.of(PendingComponent.DATA_KEPT, 1));
+        loseFogEnergy().strand(PAPER, Map.of(PendingReason.DATA_KEPT.code(), 1));
 
         assertThat(incident().actions())
                 .extracting(Action::kind, Action::command)

@@ -16,7 +16,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.fixture.ShopObjects;
 import java.util.ArrayList;
@@ -97,7 +97,7 @@ class HandoverPropertyTest {
         if (!decision.pending().isEmpty()) {
             assertThat(decision.pending())
                     .as("only claims in two clusters hold a version up")
-                    .allMatch(pending -> pending.has(PendingComponent.DATA_KEPT));
+                    .allMatch(pending -> pending.has(PendingReason.DATA_KEPT));
             return;
         }
         assertThat(decision.copies())

@@ -22,7 +22,7 @@ import io.qonnect.kb.data.FailedTransfer;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.quantity.KubernetesQuantityParser;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
@@ -173,8 +173,8 @@ final class DataHazards {
         app.decisions()
                 .await(
                         "the move waits for the run",
-                        decision -> decision.pending().stream()
-                                .anyMatch(pending -> pending.has(PendingComponent.JOB_RUNS)));
+                        decision ->
+                                decision.pending().stream().anyMatch(pending -> pending.has(PendingReason.JOB_RUNS)));
         Files.createFile(dumps.resolve("go"));
         app.awaitArrival();
 

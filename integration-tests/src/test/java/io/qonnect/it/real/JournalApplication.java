@@ -14,7 +14,7 @@ import io.qonnect.kb.data.FailedTransfer;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
@@ -122,8 +122,7 @@ final class JournalApplication implements AutoCloseable {
     private String awaitRefusalOfLead() {
         Decision refusal = decisions.await(
                 "the move is refused",
-                decision ->
-                        decision.pending().stream().anyMatch(pending -> !pending.has(PendingComponent.DATA_QUEUED)));
+                decision -> decision.pending().stream().anyMatch(pending -> !pending.has(PendingReason.DATA_QUEUED)));
         return refusal.pending().get(0).message();
     }
 

@@ -3,9 +3,12 @@ package io.qonnect.kb.decision;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.text.Phrases;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,44 +32,8 @@ public record PendingComponent(
      */
     public static final int WORDING = 1;
 
-    /** Reason code: the component failed on several clusters and is not retried. */
-    public static final String REPEATEDLY_FAILED = "RepeatedlyFailed";
-
-    /** Reason code: the component must never run twice, and may still run in an unreachable cluster. */
-    public static final String FENCE_AWAITED = EventReasons.FENCE_AWAITED;
-
-    /**
-     * Reason code: the component stays in the cluster that has its data or results, although it should move or cannot
-     * run in that cluster.
-     */
-    public static final String DATA_KEPT = EventReasons.DATA_KEPT;
-
-    /** Reason code: the component is stopped while its data moves. */
-    public static final String DATA_MOVING = EventReasons.DATA_MOVING;
-
-    /** Reason code: the component runs, and moves with its data when its cluster has sent that of another component. */
-    public static final String DATA_QUEUED = "DataQueued";
-
-    /** Reason code: the component should move with its data, and the last attempt has failed. */
-    public static final String DATA_MOVE_FAILED = EventReasons.DATA_MOVE_FAILED;
-
-    /** Reason code: the component has Secrets, and what is declared of the cluster that has or claims it does not allow them there. */
-    public static final String SECRETS_WITHHELD = EventReasons.SECRETS_WITHHELD;
-
-    /** Reason code: the component has sealed Secrets, and the lead lacks the key that opens them. */
-    public static final String KEY_MISSING = EventReasons.KEY_MISSING;
-
     /** Reason code: the component has sealed Secrets, and the cluster's agent has no key to seal its commands for. */
     public static final String NO_AGENT_KEY = EventReasons.NO_AGENT_KEY;
-
-    /** Reason code: the component should move, and waits until its Job has finished. */
-    public static final String JOB_RUNS = "JobRuns";
-
-    /** Reason code: the component should move, and waits because a new copy would lack something that is in force. */
-    public static final String IN_FORCE = "InForce";
-
-    /** Reason code: the component should move, and waits until its application is unpaused. */
-    public static final String PAUSED = "Paused";
 
     /**
      * Reason code: the round-trip time from a candidate cluster to that of a connected component is too long or
@@ -83,9 +50,6 @@ public record PendingComponent(
     /** Reason code: the cluster has another copy of the component, or the label value of such a cluster. */
     public static final String NOT_APART = "NotApart";
 
-    /** Reason code: further copies wait until leads of earlier releases have learnt that they must not lead. */
-    public static final String SPREAD_AWAITED = "SpreadAwaited";
-
     public PendingComponent {
         reasons = reasons == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(reasons));
     }
@@ -95,9 +59,32 @@ public record PendingComponent(
         return reasons.containsKey(code);
     }
 
+    public boolean has(PendingReason reason) {
+        return has(reason.code());
+    }
+
+    /** Returns the most important reason; empty = no cluster fits, or only another release knows the reason. */
+    public Optional<PendingReason> mainReason() {
+        return Stream.of(PendingReason.values()).filter(this::has).findFirst();
+    }
+
+    /** Returns this record with a note at the end of its message. A record that is carried over from a stored decision gets no note twice. */
+    public PendingComponent withNote(String note) {
+        return adding(note, message + note);
+    }
+
+    /** Like {@link #withNote}, for the refusal of one cluster. */
+    public PendingComponent withExample(String refusal) {
+        return adding(refusal, Phrases.sentence(message) + " For example: " + refusal + ".");
+    }
+
+    private PendingComponent adding(String addition, String longer) {
+        return message.contains(addition) ? this : new PendingComponent(component, reasons, longer, WORDING, slotId);
+    }
+
     /** Whether the component waits only for a move with data that goes as planned, which is no trouble. */
     public boolean awaitsDataMove() {
-        return has(DATA_MOVING) || has(DATA_QUEUED);
+        return has(PendingReason.DATA_MOVING) || has(PendingReason.DATA_QUEUED);
     }
 
     /** Creates a record whose message has this version's wording. */
@@ -110,11 +97,11 @@ public record PendingComponent(
         return new PendingComponent(slot.component(), reasons, message, WORDING, slot.id());
     }
 
-    /** Returns the record of a slot that waits for {@link #SPREAD_AWAITED}. */
+    /** Returns the record of a slot that waits for {@link PendingReason#SPREAD_AWAITED}. */
     public static PendingComponent spreadAwaited(Slot slot) {
         return of(
                 slot,
-                Map.of(SPREAD_AWAITED, 1),
+                Map.of(PendingReason.SPREAD_AWAITED.code(), 1),
                 slot.component()
                         + " is spread in a moment. The first spread application of a federation waits until leads of earlier releases know that they must not lead.");
     }
@@ -127,5 +114,10 @@ public record PendingComponent(
     /** Returns the slot that has no cluster. */
     public Slot slot() {
         return new Slot(component, slotId);
+    }
+
+    /** Returns the message with the component's name in front. The releases without a {@link #wording} printed the name even twice. */
+    public String describe() {
+        return wording > 0 && message.startsWith(component + " ") ? message : component + " is Pending: " + message;
     }
 }

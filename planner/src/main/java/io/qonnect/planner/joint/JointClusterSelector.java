@@ -326,8 +326,12 @@ public final class JointClusterSelector {
                 });
         boolean addsNode =
                 kind != SelectionResult.Kind.Stay && !untouched.fitsExistingNodes(cluster, member.component());
+        CurrentPlacement present = member.present();
+        MoveProposals.Offer proposal = kind == SelectionResult.Kind.Offer && present != null
+                ? present.proposal(member.scores(), cluster)
+                : null;
         return new SelectionResult(
-                kind, cluster, chosen == null ? 0 : chosen.total(), text, Map.of(), refused, null, addsNode);
+                kind, cluster, chosen == null ? 0 : chosen.total(), text, Map.of(), refused, null, addsNode, proposal);
     }
 
     private String name(PlacementOption option) {

@@ -2,6 +2,7 @@ package io.qonnect.planner.joint;
 
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.qos.traffic.TrafficExplainer;
@@ -146,7 +147,7 @@ public final class JointPlacement {
                 .toList();
         String named = names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
         if (names.size() > MAX_NAMED) {
-            return named + " and " + (names.size() - MAX_NAMED) + " more";
+            return named + Phrases.andMore(names.size() - MAX_NAMED);
         }
         return names.isEmpty() ? "the other components" : named;
     }

@@ -68,7 +68,7 @@ public final class ClusterSelector {
         }
         return best == null
                 ? noClusterPick(Kind.Nowhere, null, "no cluster can take " + component.name() + " now")
-                : chosen(Kind.Place, best, best.cluster() + " is the best of those that can take it");
+                : chosen(Kind.Place, best, best.cluster() + " is the best of those that can take it", null);
     }
 
     /** Decides whether a placed component stays on its cluster. */
@@ -78,20 +78,17 @@ public final class ClusterSelector {
             CandidateCluster best = best(Map.of(present.cluster(), ""));
             return best == null
                     ? stuck(present, leave.get().text())
-                    : chosen(Kind.Leave, best, leave.get().text());
+                    : chosen(Kind.Leave, best, leave.get().text(), null);
         }
         SelectionResult offer = present.mayMove() ? findBetterCluster(present) : null;
         return offer != null
                 ? offer
-                : new SelectionResult(
+                : SelectionResult.remaining(
                         Kind.Stay,
                         present.cluster(),
                         total(present.cluster()),
                         "it stays in " + present.cluster(),
-                        Map.of(),
-                        Map.copyOf(refused),
-                        null,
-                        false);
+                        Map.copyOf(refused));
     }
 
     /**
@@ -100,7 +97,7 @@ public final class ClusterSelector {
      */
     private @Nullable SelectionResult findBetterCluster(CurrentPlacement present) {
         CandidateCluster now = candidate(present.cluster());
-        MoveProposals evaluatedOffers = present.newWish() ? null : scores.offers();
+        MoveProposals evaluatedOffers = present.proposals(scores);
         for (CandidateCluster candidate : scores.candidates()) {
             if (evaluatedOffers != null && now != null && CandidateCluster.RANK.compare(candidate, now) == 0) {
                 return firstFeasibleOffer(evaluatedOffers, now);
@@ -111,7 +108,7 @@ public final class ClusterSelector {
             Optional<String> advantage = passOverRefused(Stream.of(candidate), failedAttempts.failed())
                     .map(open -> better(open, now, present));
             if (advantage.isPresent()) {
-                return chosen(Kind.Offer, candidate, advantage.get());
+                return chosen(Kind.Offer, candidate, advantage.get(), present.proposal(scores, candidate.cluster()));
             }
         }
         return null;
@@ -128,7 +125,8 @@ public final class ClusterSelector {
                         Kind.Offer,
                         candidate,
                         comparison(candidate, present) + ", for " + RelativeGainCalculator.text(offer.percent())
-                                + (offer.price() == null ? "" : ", which pays for " + offer.price()));
+                                + (offer.price() == null ? "" : ", which pays for " + offer.price()),
+                        offer);
             }
         }
         return null;
@@ -265,7 +263,8 @@ public final class ClusterSelector {
                         : ", for " + RelativeGainCalculator.text(RelativeGainCalculator.percent(offer, present)));
     }
 
-    private SelectionResult chosen(Kind kind, CandidateCluster candidate, String text) {
+    private SelectionResult chosen(
+            Kind kind, CandidateCluster candidate, String text, MoveProposals.@Nullable Offer proposal) {
         return new SelectionResult(
                 kind,
                 candidate.cluster(),
@@ -274,7 +273,8 @@ public final class ClusterSelector {
                 Map.of(),
                 Map.copyOf(refused),
                 null,
-                !remainingCapacity.fitsExistingNodes(candidate.cluster(), component));
+                !remainingCapacity.fitsExistingNodes(candidate.cluster(), component),
+                proposal);
     }
 
     private SelectionResult noClusterPick(Kind kind, @Nullable String cluster, String text) {
@@ -289,7 +289,8 @@ public final class ClusterSelector {
                 refusals.reasons(),
                 Map.copyOf(refused),
                 refusals.full(),
-                false);
+                false,
+                null);
     }
 
     private @Nullable CandidateCluster candidate(String cluster) {

@@ -1,6 +1,9 @@
 package io.qonnect.planner.selection;
 
 import io.qonnect.kb.cluster.Resources;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.MoveProposals;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,5 +43,20 @@ public record CurrentPlacement(
     /** Returns a copy of this record without the reason to leave. */
     public CurrentPlacement withoutReasonToLeave() {
         return new CurrentPlacement(cluster, request, replicas, mayMove, newWish, null);
+    }
+
+    /** Returns the moves that Score has evaluated; null = the scores alone decide, as they do for a changed application. */
+    @Nullable
+    MoveProposals proposals(ComponentScores scores) {
+        return newWish ? null : scores.offers();
+    }
+
+    /** Returns the proposal to move from here to a cluster; null = none applies. */
+    public MoveProposals.@Nullable Offer proposal(ComponentScores scores, String destination) {
+        return Stream.ofNullable(proposals(scores))
+                .flatMap(all -> all.of(cluster).stream())
+                .filter(offer -> offer.cluster().equals(destination))
+                .findFirst()
+                .orElse(null);
     }
 }

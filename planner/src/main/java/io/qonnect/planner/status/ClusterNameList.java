@@ -1,5 +1,6 @@
 package io.qonnect.planner.status;
 
+import io.qonnect.kb.text.Phrases;
 import java.util.List;
 
 /** Names a few of many clusters in a sentence. */
@@ -11,8 +12,6 @@ public final class ClusterNameList {
 
     /** Returns a list such as {@code shop-1, shop-2, shop-3 and 12 more}. */
     public static String of(List<String> clusters) {
-        int named = clusters.size() <= NAMED + 1 ? clusters.size() : NAMED;
-        return String.join(", ", clusters.subList(0, named))
-                + (named == clusters.size() ? "" : " and " + (clusters.size() - named) + " more");
+        return Phrases.firstOf(clusters, clusters.size() == NAMED + 1 ? NAMED + 1 : NAMED);
     }
 }

@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.report.ComponentReport;
 import java.util.List;
@@ -119,10 +120,10 @@ public record ComponentProgress(
         } else if (isFinished(decision.choice(component), copies)) {
             phase = has(copies, CopyState.Retired) ? Phase.Retiring : Phase.Serving;
         } else if (decision.data().getOrDefault(component, DataStatus.NONE).neverServed()
-                && pending.stream().allMatch(one -> one.has(PendingComponent.DATA_MOVING))) {
+                && pending.stream().allMatch(one -> one.has(PendingReason.DATA_MOVING))) {
             // the start goes on while the component leaves a first cluster that has none of its data
             phase = Phase.Starting;
-        } else if (pending.stream().anyMatch(one -> one.has(PendingComponent.DATA_QUEUED))) {
+        } else if (pending.stream().anyMatch(one -> one.has(PendingReason.DATA_QUEUED))) {
             Phase meanwhile = ofCopies(copies, generation);
             phase = meanwhile == Phase.Serving || meanwhile == Phase.Retiring ? Phase.MovingData : meanwhile;
         } else {

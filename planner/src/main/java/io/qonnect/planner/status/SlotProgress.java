@@ -2,6 +2,7 @@ package io.qonnect.planner.status;
 
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.status.ComponentProgress.Phase;
@@ -43,7 +44,7 @@ public record SlotProgress(
             long generation,
             Function<String, @Nullable ComponentReport> reports,
             Predicate<String> offline) {
-        boolean waits = pending != null && !pending.reasons().containsKey(PendingComponent.SPREAD_AWAITED);
+        boolean waits = pending != null && !pending.has(PendingReason.SPREAD_AWAITED);
         Phase phase = waits
                 ? Phase.Pending
                 : copies.isEmpty() ? Phase.Starting : ComponentProgress.ofCopies(copies, generation);

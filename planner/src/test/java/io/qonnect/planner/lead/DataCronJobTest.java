@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.data.Transfer.Step;
 import io.qonnect.kb.decision.CronJobHandover;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BatchJobStatus;
@@ -97,7 +97,7 @@ class DataCronJobTest {
 
         assertThat(shop.lead.decision().stamp()).isEqualTo(waiting);
         assertThat(db.move().round()).isEqualTo(1);
-        assertThat(shop.pending("db")).contains(PendingComponent.JOB_RUNS, "dump-1");
+        assertThat(shop.pending("db")).contains(PendingReason.JOB_RUNS.code(), "dump-1");
 
         sourceHas(HAS_RUN);
         db.finishes("a", 1);

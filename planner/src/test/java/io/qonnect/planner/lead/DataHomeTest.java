@@ -14,7 +14,7 @@ import io.qonnect.kb.decision.CopyBuilder;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -123,7 +123,7 @@ class DataHomeTest {
         shop.publish(DataLead.database("placement: {clusterAffinity: {exclude: [a]}}"), "db b=0.5 a=Excluded");
 
         assertThat(db.tasks()).isEmpty();
-        assertThat(shop.pending("db")).contains(PendingComponent.SECRETS_WITHHELD);
+        assertThat(shop.pending("db")).contains(PendingReason.SECRETS_WITHHELD.code());
     }
 
     @ParameterizedTest

@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Transfer;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,10 @@ class DataMoveFailureTest {
         assertThat(db.task("a").stay()).isEqualTo(1);
         assertThat(shop.pending("db"))
                 .contains(
-                        PendingComponent.DATA_MOVE_FAILED, "no space left on device", "All its data is in a", outcome);
+                        PendingReason.DATA_MOVE_FAILED.code(),
+                        "no space left on device",
+                        "All its data is in a",
+                        outcome);
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import io.qonnect.kb.cluster.DataSupport;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.data.Snapshot;
 import io.qonnect.kb.data.Transfer;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.CopyCondition;
@@ -53,7 +53,7 @@ class DataMoveTest {
         }
         assertThat(db.tasks()).containsExactly("db@a:Retired Save", "db@b:Retired Prefill");
         assertThat(shop.command("db", "a").permanent()).isFalse();
-        assertThat(shop.pending("db")).contains(PendingComponent.DATA_MOVING);
+        assertThat(shop.pending("db")).contains(PendingReason.DATA_MOVING.code());
 
         db.finishes("a", 1);
         assertThat(db.tasks()).containsExactly("db@a:Retired Save", "db@b:Retired Restore");
@@ -206,7 +206,7 @@ class DataMoveTest {
         db.drain("a");
         db.advanceTo(Transfer.Step.Restore);
         assertThat(db.status("files").transfer()).isNull();
-        assertThat(shop.pending("files")).contains(PendingComponent.DATA_QUEUED);
+        assertThat(shop.pending("files")).contains(PendingReason.DATA_QUEUED.code());
 
         db.finishes("b", 1);
         assertThat(db.tasks()).contains("files@a:Serving Seed");
@@ -231,7 +231,7 @@ class DataMoveTest {
         db.supports("b", null);
 
         db.drain("a");
-        assertThat(shop.pending("db")).contains(PendingComponent.DATA_KEPT, "upgrade that agent");
+        assertThat(shop.pending("db")).contains(PendingReason.DATA_KEPT.code(), "upgrade that agent");
 
         db.supports("b", new DataSupport(List.of("usual"), false));
         assertThat(shop.pending("db")).contains("b has no default storage class");

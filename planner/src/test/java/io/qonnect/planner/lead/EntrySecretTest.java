@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.planner.output.OutputReconciler;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +72,7 @@ class EntrySecretTest {
         assertThat(sentToA).noneMatch(command -> command.contains("new-key"));
         assertThat(lead.decision().pending())
                 .singleElement()
-                .matches(pending -> pending.has(PendingComponent.SECRETS_WITHHELD));
+                .matches(pending -> pending.has(PendingReason.SECRETS_WITHHELD));
     }
 
     private void assertHiddenWithOldKey() {

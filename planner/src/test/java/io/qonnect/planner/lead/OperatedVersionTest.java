@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.tenant.ClusterLimit;
 import java.util.List;
@@ -102,7 +102,7 @@ class OperatedVersionTest {
 
         shop.publish(new ClusterLimit(List.of("b")).applyTo(web("", "", "web:1")), "web b=0.5 a=NotInAffinity");
         assertThat(shop.states()).containsExactly("web@a:Serving");
-        assertThat(shop.pending("web")).contains(PendingComponent.PAUSED);
+        assertThat(shop.pending("web")).contains(PendingReason.PAUSED.code());
 
         shop.setPaused(false);
         shop.lead.settle();

@@ -6,7 +6,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.data.DataState;
 import io.qonnect.kb.data.Transfer;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class PausedDataMoveTest {
 
         assertThat(db.status().transfer()).isNull();
         assertThat(db.status().failures()).isEmpty();
-        assertThat(shop.pending("db")).contains(PendingComponent.PAUSED);
+        assertThat(shop.pending("db")).contains(PendingReason.PAUSED.code());
     }
 
     @ParameterizedTest
@@ -52,7 +52,7 @@ class PausedDataMoveTest {
         reportsLong("b", CopyCondition.Failed, 2);
         db.cleansUp("a");
         assertThat(db.tasks()).containsExactly("db@b:Preparing Keep");
-        assertThat(shop.pending("db")).contains(PendingComponent.PAUSED);
+        assertThat(shop.pending("db")).contains(PendingReason.PAUSED.code());
 
         shop.setPaused(false);
         reportsLong("b", CopyCondition.Failed, 2);

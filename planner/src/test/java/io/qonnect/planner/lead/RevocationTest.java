@@ -7,7 +7,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.SecretScope;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
@@ -206,7 +206,7 @@ class RevocationTest {
         shop.publish(spec("", "replicas: 2,", SECRET + CLAIM), "db a=0.1 b=NotNamed");
 
         assertThat(shop.lead.the("db", "b").generation()).isEqualTo(1);
-        assertThat(shop.pending("db")).contains(PendingComponent.SECRETS_WITHHELD);
+        assertThat(shop.pending("db")).contains(PendingReason.SECRETS_WITHHELD.code());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.BatchJobStatus;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class RunningJobTest {
         assertThat(lead.decision().pending())
                 .containsExactly(PendingComponent.of(
                         "front",
-                        Map.of(PendingComponent.JOB_RUNS, 1),
+                        Map.of(PendingReason.JOB_RUNS.code(), 1),
                         "a is being drained; front stays in a until its Job batch has finished"));
 
         lead.completes("front", "a");

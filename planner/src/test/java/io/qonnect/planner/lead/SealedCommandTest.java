@@ -12,6 +12,7 @@ import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.SealedCommand;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.Stamp;
@@ -130,7 +131,7 @@ class SealedCommandTest {
 
         replaceLead(null);
         assertThat(shop.pending("db"))
-                .contains(PendingComponent.KEY_MISSING, keys.newest().id());
+                .contains(PendingReason.KEY_MISSING.code(), keys.newest().id());
         publish(sealed(spec("second-password", DEPLOYMENT)));
         shop.lead.pass(Duration.ofMinutes(5));
         assertThat(shop.states()).containsExactly("db@a:Serving", "web@a:Serving");
@@ -262,7 +263,7 @@ class SealedCommandTest {
         assertThat(shop.states()).isEqualTo(running);
         assertThat(shop.lead.decision().pending())
                 .isNotEmpty()
-                .allMatch(pending -> pending.has(PendingComponent.KEY_MISSING));
+                .allMatch(pending -> pending.has(PendingReason.KEY_MISSING));
 
         giveLeadKeys(keys);
         settle();
@@ -284,7 +285,7 @@ class SealedCommandTest {
 
         publish(sealed(spec(PASSWORD, DEPLOYMENT)), "db a=0.9 b=0.9", "web a=0.9");
         assertThat(shop.states()).containsExactly("web@a:Serving");
-        assertThat(shop.pending("db")).contains(PendingComponent.KEY_MISSING);
+        assertThat(shop.pending("db")).contains(PendingReason.KEY_MISSING.code());
 
         giveLeadKeys(keys);
         settle();

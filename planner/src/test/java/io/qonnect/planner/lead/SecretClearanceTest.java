@@ -9,7 +9,7 @@ import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.SpecBuilder;
@@ -118,7 +118,7 @@ class SecretClearanceTest {
         assertThat(shop.states()).isEmpty();
         assertThat(shop.pending("db"))
                 .contains(
-                        PendingComponent.SECRETS_WITHHELD,
+                        PendingReason.SECRETS_WITHHELD.code(),
                         "b reports a copy of db",
                         "If the copy is yours",
                         "If not, exclude b");
@@ -160,7 +160,7 @@ class SecretClearanceTest {
                 "base a=0.5 b=TierMismatch");
 
         assertThat(shop.states()).containsExactly("base@a:Preparing");
-        assertThat(shop.pending("db")).contains(PendingComponent.SECRETS_WITHHELD);
+        assertThat(shop.pending("db")).contains(PendingReason.SECRETS_WITHHELD.code());
     }
 
     @Test
@@ -175,7 +175,7 @@ class SecretClearanceTest {
         shop.lead.settle();
 
         assertThat(shop.states()).containsExactly("db@a:Serving");
-        assertThat(shop.pending(entry)).contains(PendingComponent.SECRETS_WITHHELD);
+        assertThat(shop.pending(entry)).contains(PendingReason.SECRETS_WITHHELD.code());
 
         publish(
                 spec(
@@ -325,7 +325,7 @@ class SecretClearanceTest {
         passAllDeadlines();
 
         assertThat(shop.states()).containsExactly("db@b:Serving");
-        assertThat(shop.pending("db")).contains(PendingComponent.SECRETS_WITHHELD, PendingComponent.DATA_KEPT);
+        assertThat(shop.pending("db")).contains(PendingReason.SECRETS_WITHHELD.code(), PendingReason.DATA_KEPT.code());
         assertNoSecretWentToB();
     }
 
@@ -339,7 +339,7 @@ class SecretClearanceTest {
         passAllDeadlines();
 
         assertThat(shop.states()).containsExactly("db@b:Serving");
-        assertThat(shop.pending("store")).contains(PendingComponent.SECRETS_WITHHELD);
+        assertThat(shop.pending("store")).contains(PendingReason.SECRETS_WITHHELD.code());
         assertNoSecretWentToB();
     }
 
@@ -369,7 +369,7 @@ class SecretClearanceTest {
                 spec("", db("tier: [cloud, edge], placement: {clusterAffinity: {exclude: [b]}}", SECRET)),
                 "db a=0.1 b=NotInAffinity");
 
-        assertThat(shop.pending("db")).contains(PendingComponent.SECRETS_WITHHELD, PendingComponent.IN_FORCE);
+        assertThat(shop.pending("db")).contains(PendingReason.SECRETS_WITHHELD.code(), PendingReason.IN_FORCE.code());
         assertNoSecretWentToB();
     }
 

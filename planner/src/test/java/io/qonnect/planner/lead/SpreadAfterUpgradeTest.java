@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.Stamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ class SpreadAfterUpgradeTest {
         assertThat(lead().decision().copies()).allMatch(copy -> copy.slotId() == null);
         assertThat(lead().decision().pending())
                 .isNotEmpty()
-                .allMatch(pending -> pending.reasons().containsKey(PendingComponent.SPREAD_AWAITED));
+                .allMatch(pending -> pending.has(PendingReason.SPREAD_AWAITED));
 
         lead().pass(Duration.ofSeconds(2));
         assertThat(lead().decision().copies()).extracting(Copy::cluster).containsExactly("a", "b");

@@ -8,6 +8,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.planner.capacity.FreeCapacity;
 import java.util.List;
 import java.util.Map;
@@ -75,5 +76,22 @@ class ClusterSelectorTest {
         room.take("room", POD.times(2));
         assertThat(place(candidate("grows", 0.5, 0), candidate("room", 0.5, 0)).cluster())
                 .isEqualTo("grows");
+    }
+
+    @Test
+    void aMoveCarriesItsProposalUnlessTheApplicationHasChanged() {
+        MoveProposals.Offer proposal = new MoveProposals.Offer("room", 31, null);
+        ComponentScores scores = ComponentScores.withoutOffers(
+                        "web", List.of(candidate("room", 0.9, 0), candidate("here", 0.1, 0)), 2, Map.of(), List.of())
+                .with(new MoveProposals("here", List.of(proposal), null));
+        ClusterSelector selector =
+                new ClusterSelector(WEB, scores, room, new FailedPlacementAttempts(Map.of(), Set.of()), 5);
+
+        assertThat(selector.keep(new CurrentPlacement("here", POD, 1, true, false, null))
+                        .proposal())
+                .isEqualTo(proposal);
+        assertThat(selector.keep(new CurrentPlacement("here", POD, 1, true, true, null)))
+                .returns("room", SelectionResult::cluster)
+                .returns(null, SelectionResult::proposal);
     }
 }

@@ -6,14 +6,15 @@ import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.qos.gain.RelativeGainCalculator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains a placement in sentences made from the component's scores, the most important one first. The first sentence
@@ -64,15 +65,24 @@ public final class PlacementExplainer {
         return sentences(scores, chosen, head(scores.component(), chosen), next, next);
     }
 
-    /** Explains a move for gain against the cluster that the component left, and names the best third candidate. */
-    public static List<String> ofMove(ComponentScores scores, String chosen, String left, Predicate<String> open) {
+    /**
+     * Explains a move for gain against the cluster that the component left, and names the best third candidate.
+     *
+     * @param proposal the move of Score that was followed; null = none
+     */
+    public static List<String> ofMove(
+            ComponentScores scores,
+            String chosen,
+            String left,
+            MoveProposals.@Nullable Offer proposal,
+            Predicate<String> open) {
         Optional<CandidateCluster> before = candidate(scores, left);
         if (before.isEmpty()) {
             return ofForcedMove(
                     scores, chosen, "it moves because " + left + " is no longer among its candidates", open);
         }
         Optional<CandidateCluster> next = nextBest(scores, chosen, open.and(other -> !other.equals(left)));
-        Optional<String> ahead = gainBeyondValues(scores, chosen, before.get());
+        Optional<String> ahead = gainBeyondValues(scores, chosen, before.get(), proposal);
         if (ahead.isEmpty()) {
             return sentences(scores, chosen, head(scores.component(), chosen), before, next);
         }
@@ -85,13 +95,12 @@ public final class PlacementExplainer {
      * Returns the gain that Score found for a move, if the present values do not show it. Score also counts values that
      * are announced for the next hour, and a sheet has no values of its lesser candidates.
      */
-    private static Optional<String> gainBeyondValues(ComponentScores scores, String chosen, CandidateCluster left) {
-        MoveProposals proposals = Objects.requireNonNullElse(scores.offers(), MoveProposals.NONE);
+    private static Optional<String> gainBeyondValues(
+            ComponentScores scores, String chosen, CandidateCluster left, MoveProposals.@Nullable Offer proposal) {
+
         return candidate(scores, chosen)
-                .flatMap(target -> proposals.of(left.cluster()).stream()
-                        .filter(offer -> offer.cluster().equals(chosen)
-                                && offer.percent() > RelativeGainCalculator.percent(target, left) + ROUNDING)
-                        .findFirst()
+                .flatMap(target -> Optional.ofNullable(proposal)
+                        .filter(offer -> offer.percent() > RelativeGainCalculator.percent(target, left) + ROUNDING)
                         .map(offer -> (target.terms().isEmpty()
                                         ? "it is better than " + left.cluster()
                                         : "the values for the coming hour put " + chosen + " ahead of "
@@ -110,7 +119,7 @@ public final class PlacementExplainer {
             ComponentScores scores, String chosen, String departure, Predicate<String> open) {
         Optional<CandidateCluster> next = nextBest(scores, chosen, open);
         List<String> sentences = new ArrayList<>();
-        sentences.add(head(scores.component(), chosen) + departure + (departure.endsWith(".") ? "" : "."));
+        sentences.add(head(scores.component(), chosen) + Phrases.sentence(departure));
         sentences.addAll(sentences(scores, chosen, "Why " + chosen + ": ", next, next));
         return sentences;
     }

@@ -1,6 +1,7 @@
 package io.qonnect.qos.explain;
 
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.report.MissingKindMessage;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Arrays;
@@ -11,7 +12,7 @@ import java.util.Arrays;
  */
 public enum RejectionKind {
     KEY_MISSING(
-            PendingComponent.KEY_MISSING,
+            PendingReason.KEY_MISSING.code(),
             "cannot be sent its Secrets, whose key the lead lacks",
             "cannot be sent its Secrets, whose key the lead lacks"),
     CORDONED(RejectionCode.CORDONED.text(), "is cordoned", "are cordoned"),

@@ -3,6 +3,7 @@ package io.qonnect.qos.explain;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -68,9 +69,7 @@ public record RejectionSummary(List<Group> groups) {
      * whichever version wrote the decision. Any other cause, such as data or a pause, has its own message.
      */
     public static String whyPending(PendingComponent pending) {
-        return countsClusters(pending)
-                ? of(pending.reasons()).text()
-                : pending.message().replaceFirst("\\.$", "");
+        return countsClusters(pending) ? of(pending.reasons()).text() : Phrases.clause(pending.message());
     }
 
     /** Whether the reasons of a Pending component count rejected clusters. Data, a pause or failures have other codes. */

@@ -200,7 +200,8 @@ class PlacementExplainerTest {
 
     @Test
     void comparesAMoveWithTheClusterThatItLeft() {
-        assertThat(PlacementExplainer.ofMove(reviews(Objective.energy), "fog-energy", "fog-performance", open -> true)
+        assertThat(PlacementExplainer.ofMove(
+                                reviews(Objective.energy), "fog-energy", "fog-performance", null, open -> true)
                         .get(0))
                 .contains("in fog-performance")
                 .doesNotContain("fog-cost");
@@ -219,16 +220,14 @@ class PlacementExplainerTest {
     @Test
     void saysThatAMoveIsForAnnouncedValues() {
         ComponentScores now = reviews(Objective.energy);
-        MoveProposals ahead =
-                new MoveProposals("fog-energy", List.of(new MoveProposals.Offer("fog-cost", 31, null)), null);
-        MoveProposals present =
-                new MoveProposals("fog-cost", List.of(new MoveProposals.Offer("fog-energy", 6.4, null)), null);
+        MoveProposals.Offer ahead = new MoveProposals.Offer("fog-cost", 31, null);
+        MoveProposals.Offer present = new MoveProposals.Offer("fog-energy", 6.4, null);
 
-        assertThat(PlacementExplainer.ofMove(now.with(ahead), "fog-cost", "fog-energy", open -> true)
+        assertThat(PlacementExplainer.ofMove(now, "fog-cost", "fog-energy", ahead, open -> true)
                         .get(0))
                 .isEqualTo(
                         "reviews -> fog-cost: the values for the coming hour put fog-cost ahead of fog-energy, for a gain of 31.0 %.");
-        assertThat(PlacementExplainer.ofMove(now.with(present), "fog-energy", "fog-cost", open -> true)
+        assertThat(PlacementExplainer.ofMove(now, "fog-energy", "fog-cost", present, open -> true)
                         .get(0))
                 .contains("energy decides");
     }

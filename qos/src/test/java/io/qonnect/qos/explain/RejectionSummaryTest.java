@@ -3,6 +3,7 @@ package io.qonnect.qos.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.qos.filter.RejectionCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,8 @@ class RejectionSummaryTest {
     @Test
     void aPendingComponentIsExplainedByItsCodesOnlyIfTheyCountClusters() {
         var nowhere = PendingComponent.of("web", Map.of("TierMismatch", 6), "web fits nowhere now: 6 TierMismatch.");
-        var failed = PendingComponent.of("web", Map.of(PendingComponent.REPEATEDLY_FAILED, 3), "web failed 3 times.");
+        var failed =
+                PendingComponent.of("web", Map.of(PendingReason.REPEATEDLY_FAILED.code(), 3), "web failed 3 times.");
 
         assertThat(RejectionSummary.whyPending(nowhere)).isEqualTo("6 clusters are in another tier");
         assertThat(RejectionSummary.whyPending(failed)).isEqualTo("web failed 3 times");

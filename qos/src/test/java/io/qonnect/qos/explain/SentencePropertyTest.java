@@ -71,7 +71,7 @@ class SentencePropertyTest {
             sentences.addAll(PlacementExplainer.remarks(scores, chosen, algorithm));
             for (String left :
                     best.stream().filter(other -> !other.equals(chosen)).toList()) {
-                List<String> move = PlacementExplainer.ofMove(scores, chosen, left, open -> true);
+                List<String> move = PlacementExplainer.ofMove(scores, chosen, left, null, open -> true);
                 assertThat(best.stream().filter(move.get(0)::contains)).containsExactlyInAnyOrder(chosen, left);
                 sentences.addAll(move);
             }

@@ -6,6 +6,7 @@ import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.problem.DidYouMean;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.quantity.DurationParser;
+import io.qonnect.kb.text.Phrases;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +88,7 @@ final class MetricSourceSettingsReader {
     }
 
     private static String description(JsonNode schema) {
-        return schema.path("description").asText().replaceFirst("\\.$", "");
+        return Phrases.clause(schema.path("description").asText());
     }
 
     private Optional<String> value(LocatedValue at, JsonNode schema) {

@@ -22,6 +22,7 @@ import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SecretSealer;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
@@ -124,9 +125,7 @@ final class PublishedSecrets {
                 .map(secret -> SafeText.quoted(secret.at("/metadata/name").asText()))
                 .distinct()
                 .toList();
-        return (names.size() == 1 ? "the Secret " : "the Secrets ")
-                + String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))
-                + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+        return (names.size() == 1 ? "the Secret " : "the Secrets ") + Phrases.firstOf(names, MAX_NAMES);
     }
 
     private static ReadResult<Application> refused(String code, String found, String allowed, String fix) {

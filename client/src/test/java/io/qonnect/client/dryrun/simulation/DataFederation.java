@@ -22,6 +22,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.fixture.PaperTestbed;
@@ -194,7 +195,7 @@ public final class DataFederation {
                 .seq(last.seq() + 1)
                 .pending(List.of(PendingComponent.of(
                         "db",
-                        Map.of(PendingComponent.DATA_QUEUED, 1),
+                        Map.of(PendingReason.DATA_QUEUED.code(), 1),
                         "db waits, because fog-energy sends other data first")))
                 .build());
     }

@@ -12,6 +12,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.UndeclaredCopy;
@@ -319,6 +320,10 @@ public final class DecisionDraft {
 
     public void markPending(Slot slot, String code, String message) {
         markPending(PendingComponent.of(slot, Map.of(code, 1), message));
+    }
+
+    public void markPending(Slot slot, PendingReason reason, String message) {
+        markPending(slot, reason.code(), message);
     }
 
     public void clearPending(Slot slot) {

@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.FailureCause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.PlanningInput;
@@ -44,7 +45,7 @@ public final class FailureLog {
         Decision current = input.current();
         if (current != null && !input.newGeneration() && !input.resumed()) {
             current.pending().stream()
-                    .filter(pending -> pending.has(PendingComponent.REPEATEDLY_FAILED))
+                    .filter(pending -> pending.has(PendingReason.REPEATEDLY_FAILED))
                     .forEach(pending -> abandoned.put(pending.slot(), pending));
             load(current.failuresWithCauses(), triggers);
         }

@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.facts;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -93,7 +94,7 @@ public final class ComponentData {
     public static boolean waitsForData(DecisionDraft draft, String component) {
         PendingComponent pending = draft.pending(Slot.first(component));
         return DataMoves.isStopped(draft, component)
-                || (isTied(draft, component) && pending != null && pending.has(PendingComponent.DATA_KEPT));
+                || (isTied(draft, component) && pending != null && pending.has(PendingReason.DATA_KEPT));
     }
 
     /**

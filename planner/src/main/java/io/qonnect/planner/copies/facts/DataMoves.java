@@ -11,6 +11,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.ObservedCopy;
@@ -101,7 +102,7 @@ public final class DataMoves {
                         .in(component, home)
                         .filter(failure -> draft.hasCopy(component, home, CopyState.Preparing))
                         .map(Failure::message))
-                .map(text -> text.replaceFirst("\\.$", ""));
+                .map(Phrases::clause);
     }
 
     /** Returns why the scores rule a cluster out even for a component that runs there. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -15,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Something in a copy that makes every planned move of its component wait. A copy in a lost cluster holds nothing, so a
  * failover never waits.
  *
- * @param code the reason code of a {@link PendingComponent}
+ * @param reason why the component is Pending meanwhile
  * @param cause why no clusters were compared, as in {@code its Job report was running there}
  * @param duration continues "it stays in the cluster", as in {@code until its Job report has finished}
  */
-public record MoveHold(String code, String cause, String duration) {
+public record MoveHold(PendingReason reason, String cause, String duration) {
     /** Returns the first hold of a copy. A forced drain ends all holds except those for data. */
     public static Optional<MoveHold> of(DecisionDraft draft, @Nullable CopyDraft copy) {
         if (copy == null || copy.is(CopyState.Stranded) || ComponentData.isTied(draft, copy.component)) {
@@ -46,13 +47,13 @@ public record MoveHold(String code, String cause, String duration) {
 
     /** Whether a component is Pending for a hold that ends by itself. Data is a reason for other rules, too. */
     public static boolean isNamedBy(PendingComponent pending) {
-        return Stream.of(PendingComponent.PAUSED, PendingComponent.IN_FORCE, PendingComponent.JOB_RUNS)
+        return Stream.of(PendingReason.PAUSED, PendingReason.IN_FORCE, PendingReason.JOB_RUNS)
                 .anyMatch(pending::has);
     }
 
     /** Whether a move that has begun is withdrawn. The old copy of a move is kept until its Job has ended anyway. */
     public boolean withdrawsMove() {
-        return !code.equals(PendingComponent.JOB_RUNS);
+        return reason != PendingReason.JOB_RUNS;
     }
 
     /**
@@ -69,7 +70,7 @@ public record MoveHold(String code, String cause, String duration) {
                 .filter(claim -> wanted)
                 .findFirst()
                 .map(claim -> new MoveHold(
-                        PendingComponent.DATA_KEPT,
+                        PendingReason.DATA_KEPT,
                         "its pods use the claim " + claim + " there",
                         "with the claim " + claim + " that its pods use. If the claim is the same in every cluster or"
                                 + " may be lost, say so under spec.claims"));
@@ -78,7 +79,7 @@ public record MoveHold(String code, String cause, String duration) {
     private static Optional<MoveHold> forPause(DecisionDraft draft) {
         return Optional.ofNullable(draft.input.pause())
                 .map(pause -> new MoveHold(
-                        PendingComponent.PAUSED, "its application was paused", "until its application is unpaused"));
+                        PendingReason.PAUSED, "its application was paused", "until its application is unpaused"));
     }
 
     private static Optional<MoveHold> forWhatIsInForce(DecisionDraft draft, CopyDraft copy) {
@@ -87,7 +88,7 @@ public record MoveHold(String code, String cause, String duration) {
                 .reduce((older, newer) -> newer)
                 .or(() -> unconfirmedCanary(draft, copy))
                 .map(what -> new MoveHold(
-                        PendingComponent.IN_FORCE,
+                        PendingReason.IN_FORCE,
                         "a move would have dropped what is in force there",
                         "because a move would drop what is in force there: " + what));
     }
@@ -111,7 +112,7 @@ public record MoveHold(String code, String cause, String duration) {
         return CopyJobs.running(draft, copy)
                 .or(() -> CopyJobs.justCompleted(draft, copy))
                 .map(job -> new MoveHold(
-                        PendingComponent.JOB_RUNS,
+                        PendingReason.JOB_RUNS,
                         "its Job " + job + " was running there",
                         "until its Job " + job + " has finished"));
     }

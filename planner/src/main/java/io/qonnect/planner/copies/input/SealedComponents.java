@@ -5,6 +5,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.seal.Envelope;
 import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SealedValue;
@@ -65,7 +66,7 @@ public record SealedComponents(Map<String, Set<String>> keyIds) {
                 .findFirst();
         if (missing.isPresent()) {
             return Optional.of(new ExclusionReason(
-                    PendingComponent.KEY_MISSING,
+                    PendingReason.KEY_MISSING.code(),
                     "The lead lacks the key " + missing.get() + ", which opens the Secrets of " + component + "."));
         }
         // a cluster without any heartbeat is not ready, and gets no command for that reason

@@ -10,6 +10,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
@@ -49,7 +50,7 @@ final class DataEventFactory {
 
     /** Whether the events of this class tell why a component is Pending. */
     static boolean covers(PendingComponent pending) {
-        return pending.awaitsDataMove() || pending.has(PendingComponent.DATA_MOVE_FAILED);
+        return pending.awaitsDataMove() || pending.has(PendingReason.DATA_MOVE_FAILED);
     }
 
     private List<Event> describe() {

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.TrialMove;
@@ -59,7 +60,7 @@ public final class DecisionEventFactory {
         events.addAll(DataEventFactory.between(this, old, next));
         SlotMove.between(old, next).forEach(move -> addMoveEvents(events, key, move, next));
         next.pending().stream()
-                .filter(p -> !p.has(PendingComponent.SPREAD_AWAITED)
+                .filter(p -> !p.has(PendingReason.SPREAD_AWAITED)
                         && !DataEventFactory.covers(p)
                         && isNews(p, pendingBefore.get(p.slot())))
                 .forEach(p -> events.add(event(
@@ -142,15 +143,15 @@ public final class DecisionEventFactory {
     }
 
     private static String code(PendingComponent pending) {
-        if (pending.has(PendingComponent.IN_FORCE) || pending.has(PendingComponent.PAUSED)) {
+        if (pending.has(PendingReason.IN_FORCE) || pending.has(PendingReason.PAUSED)) {
             return EventReasons.MOVE_WAITS;
         }
         return Stream.of(
-                        PendingComponent.KEY_MISSING,
+                        PendingReason.KEY_MISSING.code(),
                         PendingComponent.NO_AGENT_KEY,
-                        PendingComponent.SECRETS_WITHHELD,
-                        PendingComponent.FENCE_AWAITED,
-                        PendingComponent.DATA_KEPT)
+                        PendingReason.SECRETS_WITHHELD.code(),
+                        PendingReason.FENCE_AWAITED.code(),
+                        PendingReason.DATA_KEPT.code())
                 .filter(pending::has)
                 .findFirst()
                 .orElse(EventReasons.UNSCHEDULABLE);

@@ -4,6 +4,7 @@ import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,7 +52,7 @@ final class RepairingOperator {
             PendingComponent pending = decision.pending(component);
             if ((federation.hasForgottenStays || hasEmptyHomeWithoutStay(ledger, status))
                     && pending != null
-                    && pending.has(PendingComponent.SECRETS_WITHHELD)) {
+                    && pending.has(PendingReason.SECRETS_WITHHELD)) {
                 // no decision says that the data is there, and a report clears no cluster for Secrets
                 world.note(ALLOWED_HOME, application.key.component(component));
                 users.publish(
@@ -102,8 +103,7 @@ final class RepairingOperator {
     }
 
     private static boolean asksForResume(PendingComponent pending) {
-        return pending.has(PendingComponent.REPEATEDLY_FAILED)
-                || pending.message().contains("resume");
+        return pending.has(PendingReason.REPEATEDLY_FAILED) || pending.message().contains("resume");
     }
 
     /** Deletes the old claims that keep a move from its destination, or a component from a start without data. */

@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.testbed.history.CopyTransitionChecker;
@@ -117,7 +118,7 @@ final class ClaimInUseRules {
         long newest =
                 Objects.requireNonNull(users.wishes.get(after.application())).generation();
         InvariantViolation.unless(
-                pending == null || !pending.has(PendingComponent.DATA_KEPT) || newest != after.generation(),
+                pending == null || !pending.has(PendingReason.DATA_KEPT) || newest != after.generation(),
                 Invariant.Pinned,
                 "%s lets %s of %s wait for %s, and its version was accepted to fail over",
                 after.stamp().text(),

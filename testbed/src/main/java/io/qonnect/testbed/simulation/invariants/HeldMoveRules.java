@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.testbed.history.CopyTransitionChecker;
@@ -43,7 +44,7 @@ final class HeldMoveRules {
                     pending == null
                             || copy.state() != CopyState.Stranded
                             || !CopyTransitionChecker.isChosen(after, copy)
-                            || !(pending.has(PendingComponent.PAUSED) || pending.has(PendingComponent.IN_FORCE)),
+                            || !(pending.has(PendingReason.PAUSED) || pending.has(PendingReason.IN_FORCE)),
                     Invariant.Held,
                     "%s holds %s back in %s, which is lost",
                     after.stamp().text(),

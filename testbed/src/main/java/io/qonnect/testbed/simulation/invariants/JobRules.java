@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.record.JsonHash;
@@ -108,7 +108,7 @@ public final class JobRules {
                     app,
                     copy.cluster());
         }
-        if (after.pending().stream().anyMatch(pending -> pending.has(PendingComponent.JOB_RUNS))) {
+        if (after.pending().stream().anyMatch(pending -> pending.has(PendingReason.JOB_RUNS))) {
             world.count("waited for a Job");
         }
     }

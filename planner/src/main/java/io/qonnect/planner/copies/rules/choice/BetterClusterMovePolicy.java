@@ -10,7 +10,6 @@ import io.qonnect.planner.copies.input.MoveReason;
 import io.qonnect.planner.copies.input.PlanningInput;
 import io.qonnect.planner.selection.SelectionResult;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 
 /** Decides whether a component may move to a better-scoring cluster, and when. */
@@ -87,7 +86,6 @@ final class BetterClusterMovePolicy {
 
     private SelectionResult stay(CopyDraft present, SelectionResult offer, String why) {
         awaitOffer.add(present.component);
-        return new SelectionResult(
-                SelectionResult.Kind.Stay, present.cluster, 0, why, Map.of(), offer.refused(), null, false);
+        return SelectionResult.remaining(SelectionResult.Kind.Stay, present.cluster, 0, why, offer.refused());
     }
 }

@@ -54,7 +54,7 @@ final class ClusterChoiceExplainer {
             // with an equal score is refused if it would have to add a node.
             Predicate<String> open = isAlternative.and(other -> !pick.refused().containsKey(other));
             why.addAll(departure
-                    .map(left -> ofMove(scores, cluster, left, open))
+                    .map(left -> ofMove(scores, cluster, left, pick, open))
                     .orElseGet(() -> PlacementExplainer.of(scores, cluster, open)));
             if (pick.addsNode()) {
                 why.add("No node of " + cluster + " has room for it now: a node has to be added there.");
@@ -75,10 +75,11 @@ final class ClusterChoiceExplainer {
         return why;
     }
 
-    private static List<String> ofMove(ComponentScores scores, String chosen, Departure left, Predicate<String> open) {
+    private static List<String> ofMove(
+            ComponentScores scores, String chosen, Departure left, SelectionResult pick, Predicate<String> open) {
         String necessity = left.necessity();
         return necessity == null
-                ? PlacementExplainer.ofMove(scores, chosen, left.cluster(), open)
+                ? PlacementExplainer.ofMove(scores, chosen, left.cluster(), pick.proposal(), open)
                 : PlacementExplainer.ofForcedMove(
                         scores, chosen, shorten(necessity), open.and(other -> !other.equals(left.cluster())));
     }

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -125,8 +126,7 @@ final class ClusterChoiceRecorder {
                         .map(cluster -> remainingCapacity.missingRequirement(cluster, component))
                         .filter(Objects::nonNull)
                         .limit(MAX_NAMED_LACKS)
-                        .map(missingRequirement ->
-                                " " + missingRequirement.text().replaceFirst("\\.$", "") + ".")
+                        .map(missingRequirement -> " " + Phrases.sentence(missingRequirement.text()))
                         .collect(Collectors.joining());
     }
 
@@ -185,11 +185,8 @@ final class ClusterChoiceRecorder {
             passed.remove(draft.target(open.slot()));
         }
         passed.putAll(draft.failures.messagesOf(component.name()));
-        // A changed application moves by its scores alone, so the proposals of Score must not explain its move.
-        CopyDraft present = open.present();
-        boolean newWish = present != null && BetterClusterMovePolicy.newWish(draft, present);
         return ClusterChoiceExplainer.of(
-                newWish ? open.scores().with(null) : open.scores(),
+                open.scores(),
                 pick,
                 Departure.of(draft, open, pick),
                 passed,

@@ -393,7 +393,6 @@ final class ComponentClusterChooser {
      * cluster is tried.
      */
     private static SelectionResult stuck(CopyDraft present, SelectionResult pick) {
-        return new SelectionResult(
-                SelectionResult.Kind.Stuck, present.cluster, 0, pick.text(), Map.of(), pick.refused(), null, false);
+        return SelectionResult.remaining(SelectionResult.Kind.Stuck, present.cluster, 0, pick.text(), pick.refused());
     }
 }

@@ -5,6 +5,7 @@ import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.EntryReachabilityCheck;
@@ -137,7 +138,7 @@ final class DataDestinationChooser {
                 ? ""
                 : all.values().stream()
                         .limit(MAX_NAMED_REFUSALS)
-                        .map(text -> text.replaceFirst("\\.$", ""))
+                        .map(Phrases::clause)
                         .collect(Collectors.joining("; ", ": ", ""));
     }
 }

@@ -10,7 +10,7 @@ import io.qonnect.kb.data.FailedTransfer;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.data.TransferBuilder;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -138,13 +138,13 @@ public final class DataMoveRule {
         Optional<MoveHold> hold = MoveHold.regardlessOfData(draft, home);
         if (hold.isPresent()) {
             explain(
-                    hold.get().code(),
+                    hold.get().reason(),
                     name + " stays in " + home.cluster + " " + hold.get().duration());
         } else if (waitsAfterFailure()) {
-            explainRefusal(PendingComponent.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
+            explainRefusal(PendingReason.DATA_MOVE_FAILED, status.describeFailure(name, home.cluster));
         } else if (hasNoDestination()) {
             explainRefusal(
-                    PendingComponent.DATA_KEPT,
+                    PendingReason.DATA_KEPT,
                     "it has not started there. To try again, resume or change the application");
         } else {
             choose();
@@ -192,7 +192,7 @@ public final class DataMoveRule {
         long pause = status.estimator().pauseSeconds(bytes == null ? 0 : bytes);
         if (pick.isEmpty()) {
             explain(
-                    PendingComponent.DATA_KEPT,
+                    PendingReason.DATA_KEPT,
                     "the data of " + name + " stays in " + home.cluster + ", because no other cluster can take it now"
                             + chooser.describeRefusals());
         } else if (seemsEmpty()) {
@@ -200,7 +200,7 @@ public final class DataMoveRule {
             draft.addCause(DecisionCause.Deadline, name + " stops in " + home.cluster + ": " + home.reason());
         } else if (pause > settings.maxPauseSeconds()) {
             explainRefusal(
-                    PendingComponent.DATA_KEPT,
+                    PendingReason.DATA_KEPT,
                     "the data of " + name + " stays in " + home.cluster + ", because a move would stop " + name
                             + " for longer than its maxPause of " + settings.maxPauseSeconds() + " s"
                             + describePrediction());
@@ -209,7 +209,7 @@ public final class DataMoveRule {
                 begin(pick.get(), chooser.reasons(pick.get(), need), bytes, pause);
             } else {
                 explainRefusal(
-                        PendingComponent.DATA_QUEUED,
+                        PendingReason.DATA_QUEUED,
                         name + " waits for its turn, because " + home.cluster
                                 + " is sending the data of another component");
             }
@@ -299,7 +299,7 @@ public final class DataMoveRule {
     }
 
     /** Says why the data does not move although a cluster could take it. Somebody who has moved it by hand is told, too. */
-    private void explainRefusal(String code, String message) {
+    private void explainRefusal(PendingReason code, String message) {
         if (need == null && isMovedByHand()) {
             draft.markPending(slot, code, name + " was moved to " + component.movedTo() + " by hand; " + message);
         } else {
@@ -308,7 +308,7 @@ public final class DataMoveRule {
     }
 
     /** Marks the component as Pending if it should have left. A gain that is missed is no trouble. */
-    private void explain(String code, String message) {
+    private void explain(PendingReason code, String message) {
         if (need != null) {
             draft.markPending(slot, code, need + "; " + message);
         }

@@ -21,7 +21,7 @@ public final class EndedHoldRule {
 
     private static boolean isHeldAsSaid(DecisionDraft draft, PendingComponent pending) {
         return MoveHold.of(draft, draft.targetCopy(pending.slot()))
-                .filter(hold -> pending.has(hold.code()))
+                .filter(hold -> pending.has(hold.reason()))
                 .isPresent();
     }
 }

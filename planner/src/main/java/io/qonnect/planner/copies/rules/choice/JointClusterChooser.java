@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -343,10 +342,7 @@ final class JointClusterChooser {
             placement.put(name, cluster);
         }
         if (cluster != null && broken != null && pick.kind() == SelectionResult.Kind.Stuck) {
-            Map<String, String> refused = new TreeMap<>(pick.refused());
-            refused.putIfAbsent(cluster, broken.text());
-            pick = new SelectionResult(
-                    pick.kind(), cluster, pick.total(), pick.text(), pick.reasons(), refused, pick.full(), false);
+            pick = pick.alsoRefusing(cluster, broken.text());
         }
         recorder.record(open, pick);
         PendingComponent pending = draft.pending(open.slot());
@@ -356,13 +352,7 @@ final class JointClusterChooser {
                     .filter(Objects::nonNull)
                     .filter(closed -> CONNECTION_CODES.contains(closed.code()))
                     .findFirst()
-                    .filter(closed -> !pending.message().contains(closed.text()))
-                    .ifPresent(closed -> draft.markPending(with(pending, closed.text())));
+                    .ifPresent(closed -> draft.markPending(pending.withExample(closed.text())));
         }
-    }
-
-    private static PendingComponent with(PendingComponent pending, String example) {
-        String message = pending.message() + (pending.message().endsWith(".") ? "" : ".");
-        return PendingComponent.of(pending.component(), pending.reasons(), message + " For example: " + example + ".");
     }
 }

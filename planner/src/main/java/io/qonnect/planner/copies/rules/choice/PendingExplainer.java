@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -40,14 +41,14 @@ final class PendingExplainer {
     static void explainFence(DecisionDraft draft, Slot slot, List<CopyDraft> awaited) {
         PendingComponent earlier = draft.pending(slot);
         if (earlier != null
-                && Stream.of(PendingComponent.FENCE_AWAITED, PendingComponent.IN_FORCE, PendingComponent.PAUSED)
+                && Stream.of(PendingReason.FENCE_AWAITED, PendingReason.IN_FORCE, PendingReason.PAUSED)
                         .anyMatch(earlier::has)) {
             draft.clearPending(slot);
         }
         awaited.stream()
                 .flatMap(copy -> Fences.longWait(draft, copy).stream())
                 .findFirst()
-                .ifPresent(why -> draft.markPending(slot, PendingComponent.FENCE_AWAITED, why));
+                .ifPresent(why -> draft.markPending(slot, PendingReason.FENCE_AWAITED, why));
     }
 
     /**
@@ -93,13 +94,13 @@ final class PendingExplainer {
     private static PendingComponent pending(DecisionDraft draft, Slot slot, @Nullable String started) {
         Map<String, String> failures = draft.failures.messagesOf(slot.component());
         PendingComponent earlier = draft.failures.abandonment(slot);
-        int before = earlier == null ? 0 : earlier.reasons().getOrDefault(PendingComponent.REPEATEDLY_FAILED, 0);
+        int before = earlier == null ? 0 : earlier.reasons().getOrDefault(PendingReason.REPEATEDLY_FAILED.code(), 0);
         int times = Math.max(before, failures.size());
         String text =
                 SlotSet.describe(draft, slot) + " failed " + (times == 1 ? "" : times + " times ") + "and is left alone"
                         + (started == null ? "" : " in " + started) + " until its wish changes"
                         + (failures.isEmpty() ? "" : ": " + String.join("; ", failures.values()));
-        return PendingComponent.of(slot, Map.of(PendingComponent.REPEATEDLY_FAILED, times), text);
+        return PendingComponent.of(slot, Map.of(PendingReason.REPEATEDLY_FAILED.code(), times), text);
     }
 
     /**
@@ -111,14 +112,14 @@ final class PendingExplainer {
         String home = ComponentData.dataCluster(draft, name);
         PendingComponent pending = draft.pending(Slot.first(name));
         boolean stays = pick.kind() == SelectionResult.Kind.Stuck || pick.kind() == SelectionResult.Kind.Nowhere;
-        if (home == null || !stays || pending == null || pending.has(PendingComponent.REPEATEDLY_FAILED)) {
+        if (home == null || !stays || pending == null || pending.has(PendingReason.REPEATEDLY_FAILED)) {
             return;
         }
         CopyDraft copy = draft.targetCopy(Slot.first(name));
         boolean runs = copy != null && copy.state().runs() && draft.hasHeartbeats(copy);
         draft.markPending(
                 Slot.first(name),
-                PendingComponent.DATA_KEPT,
+                PendingReason.DATA_KEPT,
                 causeAtHome(draft, scores, pick, home) + "; the data of " + name + " is there, in its claims: it "
                         + (runs ? "stays" : "waits for " + home)
                         + (DataMoves.settings(draft, name).isPresent()
@@ -153,14 +154,14 @@ final class PendingExplainer {
         if (present != null && hold.isPresent()) {
             String message = causeToLeave(draft, open, present.cluster) + name + " stays in " + present.cluster + " "
                     + hold.get().duration();
-            draft.markPending(open.slot(), hold.get().code(), message);
+            draft.markPending(open.slot(), hold.get().reason(), message);
         } else {
             SharedClaims.partnerOf(draft, name).ifPresent(partner -> {
                 String refusal = pick.refused().get(partner.cluster());
                 String cause = causeToLeave(draft, open, partner.cluster());
                 String message = (cause.isEmpty() && refusal != null ? refusal + "; " : cause) + partner.describe(name)
                         + ", so it can run only there";
-                draft.markPending(open.slot(), PendingComponent.DATA_KEPT, message);
+                draft.markPending(open.slot(), PendingReason.DATA_KEPT, message);
             });
         }
     }

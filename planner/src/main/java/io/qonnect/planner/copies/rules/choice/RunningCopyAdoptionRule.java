@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.decision.UndeclaredCopy;
 import io.qonnect.kb.report.CopyCondition;
@@ -145,7 +145,7 @@ public final class RunningCopyAdoptionRule {
         draft.data.setHome(copy.component(), copy.cluster());
         ExclusionReason reason = draft.input
                 .missingKey(copy.component(), copy.cluster())
-                .orElse(new ExclusionReason(PendingComponent.SECRETS_WITHHELD, message));
+                .orElse(new ExclusionReason(PendingReason.SECRETS_WITHHELD.code(), message));
         draft.markPending(Slot.first(copy.component()), reason.code(), reason.text());
     }
 

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSecrets;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.WithheldSecrets;
@@ -32,7 +33,7 @@ public final class WithheldSecretsRule {
                         .ifPresent(refusal -> markPending(
                                 draft,
                                 slot,
-                                PendingComponent.SECRETS_WITHHELD,
+                                PendingReason.SECRETS_WITHHELD.code(),
                                 withheld(slot.component(), target, refusal)));
             }
             if (draft.isPending(slot) && ComponentSecrets.hasAny(draft.slots.spec(slot))) {

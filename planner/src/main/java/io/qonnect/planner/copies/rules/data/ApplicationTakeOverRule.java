@@ -6,7 +6,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
@@ -85,7 +85,7 @@ public final class ApplicationTakeOverRule {
         }
         if (dataClusters.size() > 1) {
             keepPending(
-                    PendingComponent.DATA_KEPT,
+                    PendingReason.DATA_KEPT,
                     "the claims of " + name + " have their data in " + String.join(" and in ", dataClusters)
                             + ", and a component runs in one cluster. Keep the claims in separate components, or name one cluster under the"
                             + " clusterAffinity of " + name + ": its other claims then start empty");
@@ -113,7 +113,7 @@ public final class ApplicationTakeOverRule {
             Source source = running.get(0);
             draft.triggers.awaitClusters(List.of(source.cluster()));
             keepPending(
-                    PendingComponent.FENCE_AWAITED,
+                    PendingReason.FENCE_AWAITED,
                     name + " must never run twice, and its objects still run in " + source.cluster()
                             + " for the application " + source.giver()
                             + ". It starts once it can take them over there");
@@ -186,7 +186,7 @@ public final class ApplicationTakeOverRule {
         }
     }
 
-    private void keepPending(String code, String message) {
+    private void keepPending(PendingReason code, String message) {
         draft.settle(Slot.first(name));
         draft.markPending(Slot.first(name), code, message);
     }

@@ -4,7 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -175,7 +175,7 @@ public final class VolumeHandoverRule {
         draft.data.markDivided(component);
         draft.markPending(
                 Slot.first(component),
-                PendingComponent.DATA_KEPT,
+                PendingReason.DATA_KEPT,
                 "the claims of " + divided + " have their data in " + String.join(" and in ", clusters)
                         + ", and a component runs in one cluster, so no claim changes its component. Keep the claims in separate components, or name one"
                         + " cluster under the clusterAffinity of " + divided

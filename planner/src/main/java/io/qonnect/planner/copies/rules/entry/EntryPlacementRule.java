@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.rules.entry;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -149,7 +150,7 @@ public final class EntryPlacementRule {
             String message = cause.get() + "; " + slot.component() + " has the address that users know there: it "
                     + (lost ? "waits for " + copy.cluster : "stays")
                     + ". To give it a new address, name another cluster for the entry";
-            draft.markPending(slot, PendingComponent.DATA_KEPT, message);
+            draft.markPending(slot, PendingReason.DATA_KEPT, message);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.qonnect.planner.copies.rules.jobs;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.JsonHash;
@@ -90,7 +90,7 @@ public final class CompletedJobRule {
             draft.allowStay(copy.slot());
             draft.markPending(
                     copy.slot(),
-                    PendingComponent.DATA_KEPT,
+                    PendingReason.DATA_KEPT,
                     leaving + "; " + copy.component + " has done its work there, and its claims may hold the"
                             + " results: it stays until its wish changes or is deleted");
         } else if (!copy.is(CopyState.Draining)) {

@@ -2,7 +2,7 @@ package io.qonnect.planner.copies.rules.jobs;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -59,7 +59,7 @@ public final class CronJobRule {
     private void explainWait(String component, String job) {
         draft.markPending(
                 Slot.first(component),
-                PendingComponent.JOB_RUNS,
+                PendingReason.JOB_RUNS,
                 component + " stays in " + draft.data.home(component) + " until its Job " + job + " has finished");
     }
 

@@ -4,6 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.score.ComponentScores;
@@ -129,17 +130,14 @@ public final class ProviderBindingRule {
             return false;
         }
         PendingComponent pending = draft.pending(consumer.slot());
-        return pending == null || pending.has(PendingComponent.REPEATEDLY_FAILED) || draft.staysForNow(consumer.slot());
+        return pending == null || pending.has(PendingReason.REPEATEDLY_FAILED) || draft.staysForNow(consumer.slot());
     }
 
     /** Adds to a Pending component's message that it still calls a copy which no longer runs. */
     private void explainBroken(CopyDraft consumer) {
-        String text = "; until then it stays bound to what does not run any more";
         PendingComponent pending = draft.pending(consumer.slot());
-        if (pending != null
-                && !pending.has(PendingComponent.REPEATEDLY_FAILED)
-                && !pending.message().endsWith(text)) {
-            draft.markPending(PendingComponent.of(pending.slot(), pending.reasons(), pending.message() + text));
+        if (pending != null && !pending.has(PendingReason.REPEATEDLY_FAILED)) {
+            draft.markPending(pending.withNote("; until then it stays bound to what does not run any more"));
         }
     }
 

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -152,7 +153,7 @@ final class Wave {
     boolean awaitsKey() {
         return waiting.stream()
                 .flatMap(copy -> draft.input.missingKey(component, copy.cluster).stream())
-                .anyMatch(reason -> reason.code().equals(PendingComponent.KEY_MISSING));
+                .anyMatch(reason -> reason.code().equals(PendingReason.KEY_MISSING.code()));
     }
 
     /** Whether a copy runs the baseline. One that an earlier roll-out left with its version is the first to get a new one. */

@@ -9,10 +9,11 @@ import io.qonnect.kb.data.Leftover;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -175,10 +176,9 @@ public final class DataHomeRule {
         draft.settle(slot);
         draft.markPending(
                 slot,
-                PendingComponent.DATA_KEPT,
+                PendingReason.DATA_KEPT,
                 "No cluster that reports says that it has the current data of " + name + ". "
-                        + name + " waits for the reports of " + silent.get(0)
-                        + (silent.size() > 1 ? " and " + (silent.size() - 1) + " more" : "")
+                        + name + " waits for the reports of " + Phrases.firstOf(silent, 1)
                         + ". Remove a cluster that is gone for good");
         draft.triggers.awaitClusters(silent);
         draft.triggers.wakeAt(draft.input.facts().nanos() + draft.input.limits().blip());

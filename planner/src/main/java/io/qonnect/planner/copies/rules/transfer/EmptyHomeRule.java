@@ -4,7 +4,7 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.decision.CopyState;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -45,7 +45,7 @@ public final class EmptyHomeRule {
             draft.settle(copy.slot());
             draft.markPending(
                     copy.slot(),
-                    PendingComponent.DATA_MOVING,
+                    PendingReason.DATA_MOVING,
                     name + " has not started in " + home + ", and may start elsewhere once " + home
                             + " confirms that it has no data");
         }

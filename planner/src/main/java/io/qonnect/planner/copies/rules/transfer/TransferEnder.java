@@ -9,6 +9,7 @@ import io.qonnect.kb.data.TaskResult;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -112,7 +113,7 @@ final class TransferEnder {
     /** Records a failure in the move's present step, and sets the time of the next attempt. */
     void countFailure(String why) {
         List<FailedTransfer> failures = new ArrayList<>(draft.data.status(name).failures());
-        failures.add(new FailedTransfer(move.destination(), move.step(), why.replaceFirst("\\.$", ""), now));
+        failures.add(new FailedTransfer(move.destination(), move.step(), Phrases.clause(why), now));
         List<FailedTransfer> newest = failures.subList(Math.max(0, failures.size() - MAX_FAILURES), failures.size());
         draft.data.updateStatus(name, status -> status.withFailures(newest));
         draft.data.updateStatus(

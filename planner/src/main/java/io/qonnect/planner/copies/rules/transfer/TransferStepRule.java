@@ -11,7 +11,7 @@ import io.qonnect.kb.data.TaskResult;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
-import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -323,7 +323,7 @@ public final class TransferStepRule {
         if (open.stopsComponent()) {
             draft.markPending(
                     slot,
-                    PendingComponent.DATA_MOVING,
+                    PendingReason.DATA_MOVING,
                     name + " is stopped for about " + open.predictedPauseSeconds() + " s while its data moves from "
                             + open.source() + " to " + open.destination());
         }
