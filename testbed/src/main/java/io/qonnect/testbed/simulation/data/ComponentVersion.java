@@ -25,8 +25,6 @@ record ComponentVersion(
         @Nullable Tier tier,
         @Nullable String excluded,
         @Nullable String movedTo) {
-    /** The beginning of the names of claims that only one pod may mount. */
-    static final String SINGLE_POD_CLAIM = "single";
 
     static final int LONGEST_KEEP_OLD_SECONDS = 200;
 
@@ -43,7 +41,7 @@ record ComponentVersion(
         return new ComponentVersion(
                 name,
                 statefulSet,
-                (dice.chance(0.15) ? SINGLE_POD_CLAIM : "data") + (statefulSet ? "" : "-" + name),
+                (dice.chance(0.15) ? SimVolume.SINGLE_POD_CLAIM : "data") + (statefulSet ? "" : "-" + name),
                 dice.chance(0.2),
                 statefulSet ? dice.between(1, 3) : 1,
                 dice.chance(0.85) ? drawData(name, dice) : null,
@@ -90,7 +88,7 @@ record ComponentVersion(
         String claimBody = "metadata: {name: %s}, spec: {accessModes: [%s], %sresources: {requests: {storage: 50M}}}"
                 .formatted(
                         claim,
-                        claim.startsWith(SINGLE_POD_CLAIM) ? "ReadWriteOncePod" : "ReadWriteOnce",
+                        claim.startsWith(SimVolume.SINGLE_POD_CLAIM) ? "ReadWriteOncePod" : "ReadWriteOnce",
                         fast ? "storageClassName: fast, " : "");
         String manifests = statefulSet
                 ? WORKLOAD.formatted(

@@ -124,9 +124,10 @@ final class DataFaultInjector {
             case DestinationAgent -> destination.killAgent(ticks);
             case SourceLost -> source.cutOffUntil = until;
             case DestinationLost -> destination.cutOffUntil = until;
-            case Job -> List.of(source, destination).forEach(cluster -> cluster.jobsKilledUntil = world.tick + 2);
+            case Job ->
+                List.of(source, destination).forEach(cluster -> cluster.conditions.jobsKilledUntil = world.tick + 2);
             case Store -> world.storeDownUntil = until;
-            case FullDisk -> world.dice.oneOf(List.of(source, destination)).diskFullUntil = until;
+            case FullDisk -> world.dice.oneOf(List.of(source, destination)).conditions.diskFullUntil = until;
             case EmptyKafka -> federation.restore();
         }
     }

@@ -38,7 +38,7 @@ final class ObstacleInjector {
     private void breakStarts(SimDataMember cluster) {
         StartFault fault = world.dice.oneOf(List.of(StartFault.values()));
         world.log(cluster.name + " cannot start pods: " + fault);
-        cluster.breakStarts(fault);
+        cluster.conditions.breakStarts(fault);
     }
 
     void act() {
@@ -56,7 +56,7 @@ final class ObstacleInjector {
         if (world.breaksStarts
                 && move != null
                 && !move.goesBack()
-                && federation.cluster(move.destination()).startFault() == null
+                && federation.cluster(move.destination()).conditions.startFault() == null
                 && world.dice.chance(move.stopsComponent() ? 0.5 : 0.03)) {
             breakStarts(federation.cluster(move.destination()));
         }

@@ -41,7 +41,8 @@ final class RestChecker {
     /** Returns the cluster in which a component serves, if it has pods nowhere else and all agents have followed. */
     private Optional<SimComponent> server(SimApplication application, String component) {
         List<SimComponent> sites = application.ledger(component).sites().stream()
-                .filter(site -> !site.cluster.registration.forgotten())
+                .filter(site ->
+                        !federation.cluster(site.cluster.name).registration.forgotten())
                 .toList();
         List<SimComponent> running =
                 sites.stream().filter(site -> !site.pods.isGone()).toList();
@@ -87,7 +88,7 @@ final class RestChecker {
             return mayWait ? Optional.empty() : Optional.of("does not serve in exactly one cluster");
         } else if (component.data() == null) {
             return Optional.empty();
-        } else if (!component.mayStayIn(server.cluster) && !fitting.isEmpty()) {
+        } else if (!component.mayStayIn(federation.cluster(server.cluster.name)) && !fitting.isEmpty()) {
             return Optional.of("has not left " + server.cluster.name);
         } else if (!server.cluster.name.equals(component.movedTo())
                 && fitting.stream().anyMatch(cluster -> cluster.name.equals(component.movedTo()))) {
@@ -111,7 +112,9 @@ final class RestChecker {
                 .filter(called ->
                         application.hasCaller && called.key.component().equals(SimApplication.CALLED))
                 .flatMap(called -> server(application, SimApplication.CALLER))
-                .filter(caller -> caller.cluster != server.cluster && !caller.pods.mentions(server.cluster.address()))
+                .filter(caller -> caller.cluster != server.cluster
+                        && !caller.pods.mentions(
+                                federation.cluster(server.cluster.name).address()))
                 .map(caller -> "is not the one that " + caller + " calls");
     }
 

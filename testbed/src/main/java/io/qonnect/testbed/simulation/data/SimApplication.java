@@ -42,7 +42,8 @@ final class SimApplication {
         ComponentKey id = key.component(component);
         WriteLedger ledger = new WriteLedger(world, id);
         ledgers.put(component, ledger);
-        clusters.forEach(cluster -> cluster.components.put(id, new SimComponent(world, cluster, id, ledger)));
+        clusters.forEach(
+                cluster -> cluster.components.put(id, new SimComponent(world, cluster.conditions, id, ledger)));
     }
 
     WriteLedger ledger(String component) {

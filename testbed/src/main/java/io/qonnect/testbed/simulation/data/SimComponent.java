@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimComponent {
     final SimWorld world;
-    final SimDataMember cluster;
+    final ClusterConditions cluster;
     final ComponentKey key;
     final WriteLedger ledger;
     final Map<String, SimVolume> volumes = new TreeMap<>();
@@ -56,7 +56,7 @@ final class SimComponent {
     private DataTaskRunner.@Nullable Progress progress;
     private @Nullable Instant nextStep;
 
-    SimComponent(SimWorld world, SimDataMember cluster, ComponentKey key, WriteLedger ledger) {
+    SimComponent(SimWorld world, ClusterConditions cluster, ComponentKey key, WriteLedger ledger) {
         this.world = world;
         this.cluster = cluster;
         this.key = key;

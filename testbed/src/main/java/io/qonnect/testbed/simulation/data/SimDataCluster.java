@@ -49,7 +49,7 @@ final class SimDataCluster implements DataCluster {
                         volume.uid,
                         volume.bound,
                         volume.mark,
-                        volume.name.startsWith(ComponentVersion.SINGLE_POD_CLAIM),
+                        volume.name.startsWith(SimVolume.SINGLE_POD_CLAIM),
                         CAPACITY,
                         volume.deleting,
                         false,

@@ -6,7 +6,6 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.command.Command;
 import io.qonnect.kb.data.DataReport;
 import io.qonnect.kb.data.TaskResult;
 import io.qonnect.kb.name.ComponentKey;
@@ -15,14 +14,11 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.kb.report.ReportPosition;
 import io.qonnect.testbed.simulation.controlplane.ModelledControlPlane;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** A member cluster with its agent and its watchdog. */
 final class SimDataMember {
@@ -36,6 +32,7 @@ final class SimDataMember {
             "apps/v1", List.of("Deployment", "StatefulSet"));
 
     final String name;
+    final ClusterConditions conditions;
     final Map<ComponentKey, SimComponent> components = new TreeMap<>();
 
     /** Whether the cluster has the storage class that some claims name. */
@@ -44,11 +41,6 @@ final class SimDataMember {
     ClusterRegistration registration;
     int agentDownUntil;
     int cutOffUntil;
-    int diskFullUntil;
-    int jobsKilledUntil;
-
-    private @Nullable StartFault startFault;
-    private Instant startFaultSince = Instant.MAX;
 
     private final SimWorld world;
     private final Map<ComponentKey, ComponentReport> reported = new TreeMap<>();
@@ -57,14 +49,11 @@ final class SimDataMember {
     private int incarnation;
     private long sequence;
     private int lastHeard;
-    private long lastSequenceBeforeSilence;
-
-    /** Ends the agent's work in a tick. */
-    private static final class AgentCrash extends RuntimeException {}
 
     SimDataMember(SimWorld world, String name, Tier tier) {
         this.world = world;
         this.name = name;
+        this.conditions = new ClusterConditions(world, name);
         this.hasFastClass = tier == Tier.cloud || world.dice.chance(0.5);
         this.registration = ClusterRegistration.open(name, tier, null, address(), Map.of(), Map.of());
         changePrice();
@@ -79,48 +68,12 @@ final class SimDataMember {
         introduced = false;
     }
 
-    boolean isDiskFull() {
-        return !world.calm && world.tick < diskFullUntil;
-    }
-
-    /** Keeps pods with claims from starting until the faults end. */
-    void breakStarts(StartFault fault) {
-        startFault = fault;
-        startFaultSince = world.now();
-    }
-
-    boolean hasLackedSecretSince(Instant time) {
-        return startFault() == StartFault.MissingSecret && startFaultSince.isBefore(time);
-    }
-
-    @Nullable
-    StartFault startFault() {
-        return world.calm ? null : startFault;
-    }
-
-    boolean killsJobs() {
-        return !world.calm && world.tick < jobsKilledUntil;
-    }
-
     private boolean hasAgent() {
         return !registration.forgotten() && (world.calm || world.tick >= agentDownUntil);
     }
 
     boolean isHeard() {
         return hasAgent() && (world.calm || world.tick >= cutOffUntil);
-    }
-
-    /** Whether the lead made a command after it had heard from the cluster again. */
-    boolean isAfterSilence(Command command) {
-        ReportPosition position = command.lastReport();
-        return position == null || position.sequence() > lastSequenceBeforeSilence;
-    }
-
-    /** Called before each write of the agent, which may crash instead. */
-    void beforeWrite() {
-        if (world.mishap(0.01)) {
-            throw new AgentCrash();
-        }
     }
 
     void killAgent(int ticks) {
@@ -151,7 +104,7 @@ final class SimDataMember {
             return;
         }
         if (world.tick - lastHeard > FENCE_TICKS) {
-            lastSequenceBeforeSilence = sequence;
+            conditions.lastSequenceBeforeSilence = sequence;
             components.values().forEach(SimComponent::fence);
         }
         components.values().forEach(SimComponent::advance);
@@ -164,7 +117,7 @@ final class SimDataMember {
                     component.work();
                 }
             }
-        } catch (AgentCrash crash) {
+        } catch (ClusterConditions.AgentCrash crash) {
             world.note(CRASH, name);
             killAgent(world.dice.between(0, 2));
         }

@@ -198,7 +198,7 @@ final class SimFederation implements ModelledControlPlane.Listener {
         }
         if (move != null && move.step() == Transfer.Step.Save && !move.goesBack()) {
             InvariantViolation.unless(
-                    !cluster(move.destination()).hasLackedSecretSince(move.startedAt()),
+                    !cluster(move.destination()).conditions.hasLackedSecretSince(move.startedAt()),
                     Invariant.Liveness,
                     "a component is stopped for %s, which lacks its Secret",
                     move.destination());

@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A claim with its volume. The last four fields are what really happened to it, which no agent can read. */
 final class SimVolume {
+    /** The beginning of the names of claims that only one pod may mount. */
+    static final String SINGLE_POD_CLAIM = "single";
+
     final String name;
     final String uid;
     VolumeContent content = VolumeContent.EMPTY;
