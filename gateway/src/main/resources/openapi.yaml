@@ -2261,6 +2261,7 @@ components:
         offset: {type: integer}
         application: {type: string, description: "absent = the change is not about one"}
         generation: {type: integer, description: "that of the application once Intake has accepted the change; absent = Intake has not answered yet"}
+        warnings: {type: array, items: {type: string}, description: "what the command line prints for the same change; absent = none"}
     RejectedCluster:
       type: object
       required: [cluster, code, why]
@@ -2673,6 +2674,7 @@ components:
         unplaced: {type: array, items: {$ref: "#/components/schemas/UnplacedComponent"}, description: "components that would have no cluster, or would have to leave theirs and find no other"}
         blocked: {type: array, items: {$ref: "#/components/schemas/BlockedComponent"}, description: what would be left in a drained cluster}
         contested: {type: array, items: {type: string}, description: clusters that more components want than fit; which of them get the room can be a race}
+        warnings: {type: array, items: {type: string}, description: "in the preview of a change of a cluster, those that its receipt would have; absent = none"}
         before: {$ref: "#/components/schemas/Consumption", description: what all components use per hour without the change}
         after: {$ref: "#/components/schemas/Consumption", description: what they would use per hour with the change}
         change: {$ref: "#/components/schemas/Consumption", description: "the difference, over the components for which both amounts are known"}

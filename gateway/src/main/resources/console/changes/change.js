@@ -13,7 +13,7 @@ import { Loaded, Notice, Problem } from '../parts/layout.js';
 import { askToSignIn } from '../shell/login.js';
 import { toast } from '../shell/toast.js';
 import { WhatIfAnswer } from '../whatif/answer.js';
-import { ApplicationPreview } from './preview.js';
+import { ApplicationPreview, Warnings } from './preview.js';
 
 /** @typedef {{method: string, path: string, body?: unknown}} Request */
 
@@ -76,10 +76,12 @@ export function ChangeDialog({ title, verb, need, request, danger, order, basedO
       (receipt) => {
         close();
         const waits = !order && receipt.application && receipt.generation == null;
+        // An order has no preview that could have shown its warnings.
+        const unseen = order ? (receipt.warnings ?? []) : [];
         toast.set(
           waits
             ? 'The change is recorded, and not accepted yet. Events will show the verdict.'
-            : 'The change is recorded.',
+            : ['The change is recorded.', ...unseen].join(' '),
         );
         onDone?.(receipt);
       },
@@ -104,7 +106,7 @@ export function ChangeDialog({ title, verb, need, request, danger, order, basedO
           dryRun &&
           html`<section class="preview stack ${preview.current ? '' : 'outdated'}" aria-label="Preview" aria-busy=${!preview.current}>
           <${Loaded} resource=${preview}>
-            ${(/** @type {Api.WhatIfAnswer | Api.Preview} */ data) => (need === 'operate' ? html`<${WhatIfAnswer} answer=${data} />` : html`<${ApplicationPreview} preview=${data} />`)}
+            ${(/** @type {Api.WhatIfAnswer | Api.Preview} */ data) => (need === 'operate' ? html`<${Warnings} texts=${data.warnings} /><${WhatIfAnswer} answer=${data} />` : html`<${ApplicationPreview} preview=${data} />`)}
           <//>
         </section>`
         }

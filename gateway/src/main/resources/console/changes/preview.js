@@ -22,6 +22,11 @@ function summaryOf(places) {
   return parts.join(', ') || 'nothing would move';
 }
 
+/** @param {{texts?: string[]}} props */
+export const Warnings = ({ texts = [] }) =>
+  texts.length > 0 &&
+  html`<${Notice} tone="warning">${texts.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`;
+
 /**
  * What a new version of an application would do. What it would destroy comes first.
  * @param {{preview: Api.Preview}} props
@@ -36,7 +41,7 @@ export function ApplicationPreview({ preview }) {
   return html`
     <h3>Preview: ${summaryOf(places)}</h3>
     ${deleted.length > 0 && html`<${Notice} tone="warning"><strong>Would be deleted:</strong> ${deleted.join(', ')}<//>`}
-    ${cautions.length > 0 && html`<${Notice} tone="warning">${cautions.map((text) => html`<p><${Sentence} text=${text} /></p>`)}<//>`}
+    <${Warnings} texts=${cautions} />
     <ul class="boxed">
       ${places.map((place) => {
         const name = html`<strong>${place.component}${place.slot && html` <span class="muted">slot ${place.slot}</span>`}</strong>`;

@@ -1,7 +1,9 @@
 package io.qonnect.client;
 
+import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 
 /**
  * Formats command lines that are suggested to the user. A suggested command acts on the same federation as the command
@@ -46,5 +48,11 @@ public record SuggestedCommandFormatter(String program, String connection) {
     public String of(String arguments) {
         String whole = arguments.replaceFirst("(?=\\s+#|$)", Matcher.quoteReplacement(connection));
         return String.join(" ", program, whole);
+    }
+
+    /** Returns the command line with these arguments, quoted for a shell. */
+    public static String command(List<String> words) {
+        return programName() + " "
+                + words.stream().map(SuggestedCommandFormatter::shellQuote).collect(Collectors.joining(" "));
     }
 }

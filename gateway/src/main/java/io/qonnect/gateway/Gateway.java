@@ -1,6 +1,5 @@
 package io.qonnect.gateway;
 
-import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.api.GatewayFederation;
@@ -127,11 +126,7 @@ public final class Gateway implements AutoCloseable {
             if (served != null) {
                 webhook = new WebhookServer(
                         served,
-                        new AdmissionReviewHandler(
-                                settings.owner(),
-                                models.present(),
-                                new ApplicationChangeService(
-                                        new GatewayFederation(models.present(), writer), Clock.systemUTC())));
+                        new AdmissionReviewHandler(settings.owner(), new GatewayFederation(models.present(), writer)));
                 webhook.listen();
             }
         } catch (IOException e) {

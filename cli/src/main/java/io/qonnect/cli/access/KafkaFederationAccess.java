@@ -1,16 +1,16 @@
 package io.qonnect.cli.access;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.cli.console.Spinner;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.SentChange;
+import io.qonnect.client.change.Right;
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.kafka.BootstrapServerProbe;
+import io.qonnect.client.kafka.KafkaChangeWriter;
 import io.qonnect.client.kafka.KafkaInspector;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.kafka.SealingStatusReader;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.kafka.UsageHistoryReader;
 import io.qonnect.client.publish.NewestSpecFinder;
@@ -22,25 +22,19 @@ import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.ViewFeed;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.application.Application;
-import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.record.AuthorNameSanitizer;
-import io.qonnect.kb.record.ChangeHeaders;
-import io.qonnect.kb.record.Json;
+import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import org.apache.kafka.clients.producer.RecordMetadata;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the topics with the user's own Kafka credentials. Kafka's permissions know no namespaces, so the user sees all or nothing. */
@@ -154,7 +148,7 @@ public final class KafkaFederationAccess implements FederationAccess {
     }
 
     @Override
-    public List<TopicRecord> pendingSpecs(FederationView view, AppKey application) {
+    public Optional<List<TopicRecord>> pendingSpecs(FederationView view, AppKey application) {
         List<TopicRecord> inbox = new ArrayList<>();
         Set<String> topics = Set.of(Topics.SPECS, Topics.deadLetters(Topics.SPECS));
         Consumer<TopicRecord> sink = entry -> {
@@ -168,7 +162,7 @@ public final class KafkaFederationAccess implements FederationAccess {
             follower.skipTo(Topics.SPECS, NewestSpecFinder.firstPendingOffset(view, application));
             withSpinner(follower::readToEnd);
         }
-        return inbox;
+        return Optional.of(inbox);
     }
 
     @Override
@@ -229,57 +223,30 @@ public final class KafkaFederationAccess implements FederationAccess {
     }
 
     @Override
-    public void requirePreview(Application document) {
-        // a preview shows nothing that its reads from Kafka do not
+    public void require(Right right) {
+        // the brokers check the Kafka user's permissions
+    }
+
+    @Override
+    public Optional<SealingStatus> sealing() {
+        return SealingStatusReader.read(brokers.kafka());
+    }
+
+    @Override
+    public Instant now() {
+        return Instant.now();
+    }
+
+    @Override
+    public long write(ToLongFunction<UserChangeWriter> record) {
+        try (KafkaChangeWriter writer = new KafkaChangeWriter(brokers.kafka(), brokers::sender)) {
+            return record.applyAsLong(writer);
+        }
     }
 
     @Override
     public @Nullable String author() {
         return statedAuthor();
-    }
-
-    @Override
-    public RecordPosition sendSpec(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-        try (RecordSender sender = brokers.sender()) {
-            return position(sender.send(Topics.SPECS, RecordSender.SPEC, application.toString(), value, headers));
-        }
-    }
-
-    @Override
-    public RecordPosition sendTenant(String namespace, JsonNode document, ChangeHeaders headers) {
-        try (RecordSender sender = brokers.sender()) {
-            return position(sender.send(
-                    Topics.SPECS,
-                    RecordSender.SPEC,
-                    TenantDocumentCodec.key(namespace),
-                    Json.bytes(document),
-                    headers));
-        }
-    }
-
-    @Override
-    public RecordPosition sendOrder(OperatorOrder order) {
-        try (RecordSender sender = brokers.sender()) {
-            return position(sender.send(
-                    Topics.ORDERS, RecordSender.ORDER, Objects.toString(order.application(), ""), Json.bytes(order)));
-        }
-    }
-
-    @Override
-    public RecordPosition changeCluster(String name, UnaryOperator<ClusterRegistration> change) {
-        try (RecordSender sender = brokers.sender()) {
-            return position(resultWithSpinner(
-                    () -> RegistrationWriter.change(brokers.kafka(), sender, name, change, author())));
-        }
-    }
-
-    @Override
-    public void settle(SentChange change) {
-        // the next command finds the change among the pending specs
-    }
-
-    public static RecordPosition position(RecordMetadata at) {
-        return new RecordPosition(at.topic(), at.partition(), at.offset());
     }
 
     private void withSpinner(Runnable read) {

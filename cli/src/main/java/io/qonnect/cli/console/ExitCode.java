@@ -30,7 +30,7 @@ public final class ExitCode {
         return switch (failure.kind()) {
             case Refused -> REFUSED;
             case Usage -> USAGE;
-            case NotAccepted -> NOT_ACCEPTED;
+            case NotAccepted, NotFound -> NOT_ACCEPTED;
             case Unknown -> UNKNOWN;
         };
     }

@@ -9,10 +9,16 @@ import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.change.ApplicationChangeService;
+import io.qonnect.client.change.ChangeAccess;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.Right;
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.reason.WarningCode;
+import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
@@ -49,13 +55,12 @@ import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ServerDryRunTest {
@@ -207,19 +212,35 @@ class ServerDryRunTest {
         Wish wish = ShopObjects.spec(ShopObjects.component("web", ShopObjects.deployment("web"), secret))
                 .wish(Bookinfo.KEY, 7);
         AdmissionResult admitted = new AdmissionResult(wish, List.of(), List.of(), null);
-        ApplicationChangeService service = new ApplicationChangeService(
-                new ApplicationChangeService.Federation() {
-                    @Override
-                    public <T> T read(Function<FederationView, T> query) {
-                        return query.apply(view);
-                    }
+        ChangeAccess access = new ChangeAccess() {
+            @Override
+            public FederationView view(Predicate<String> topics) {
+                return view;
+            }
 
-                    @Override
-                    public long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-                        throw new AssertionError("a dry run sends nothing");
-                    }
-                },
-                InstantSource.system());
+            @Override
+            public void readKeptVersions(ApplicationVersionCollector collector) {}
+
+            @Override
+            public void require(Right right) {}
+
+            @Override
+            public String author() {
+                return "ada";
+            }
+
+            @Override
+            public Instant now() {
+                return Instant.EPOCH;
+            }
+
+            @Override
+            public long write(ToLongFunction<UserChangeWriter> record) {
+                throw new AssertionError("a dry run sends nothing");
+            }
+        };
+        ApplicationChangeService service = new ApplicationChangeService(
+                new ChangeContext(access, ChangeHeaders.NONE, new SuggestedCommandFormatter("qonnect", "")));
         assertThat(DryRunFormatter.text(service.preview(admitted).outlook())).doesNotContain("key");
 
         Keyring keys = Keyring.generate();

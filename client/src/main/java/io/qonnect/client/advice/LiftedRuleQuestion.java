@@ -1,8 +1,8 @@
 package io.qonnect.client.advice;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;

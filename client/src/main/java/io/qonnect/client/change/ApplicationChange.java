@@ -81,4 +81,9 @@ public record ApplicationChange(ChangeRequest request, byte @Nullable [] value, 
     public AppKey key() {
         return request.key();
     }
+
+    /** Writes the change, and returns its offset. */
+    public long writeTo(UserChangeWriter writer) {
+        return writer.spec(key(), value, request.headers());
+    }
 }

@@ -15,6 +15,7 @@ import io.qonnect.admission.seal.VersionSealer;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.publish.generated.GeneratedValueNotes;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
@@ -30,82 +31,36 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.problem.ReadResult;
-import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.seal.SecretSealer;
-import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.tenant.TenantResolver;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks, previews and sends changes of applications. The checks are those of Intake, which makes them again and may
  * decide otherwise if another change arrives first. {@link SentChange#verdict} says what Intake has decided.
  */
 public final class ApplicationChangeService {
-    /** How the service reads a federation and writes to it. */
-    public interface Federation {
-        /** Runs a query on a view that has at least the applications and tenants. */
-        <T> T read(Function<FederationView, T> query);
 
-        /** Runs a query on a view that also has the clusters, their profiles, the decisions and the reports, if the caller may read them. */
-        default <T> T readPlacements(Function<FederationView, T> query) {
-            return read(query);
-        }
+    private final ChangeContext context;
 
-        /**
-         * Returns the state of an application's namespace after the records that still wait in {@code specs}; empty =
-         * the caller does not read that topic.
-         */
-        default Optional<NamespaceState> afterPendingRecords(AppKey application) {
-            return Optional.empty();
-        }
-
-        /** Returns the kept versions of an application; empty = the caller does not read them. */
-        default List<Wish> keptVersions(AppKey application) {
-            return List.of();
-        }
-
-        /** Returns how the federation seals Secrets; empty = it has never done so, or the caller may not know. */
-        default Optional<SealingStatus> sealing() {
-            return read(FederationView::sealing);
-        }
-
-        /** Writes a record to {@code specs}, and returns its offset. */
-        long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers);
+    public ApplicationChangeService(ChangeContext context) {
+        this.context = context;
     }
 
-    private final Federation federation;
-    private final InstantSource clock;
-
-    public ApplicationChangeService(Federation federation, InstantSource clock) {
-        this.federation = federation;
-        this.clock = clock;
-    }
-
-    /** Returns the problems that a version has in any federation that does not know the application yet. */
-    public static List<Problem> problemsWithoutFederation(Application application) {
-        return ChangeAdmission.decide(
-                        ChangeRequest.publishing(application, ChangeHeaders.NONE),
-                        new NamespaceState(),
-                        Optional.empty(),
-                        0,
-                        null)
-                .problems();
+    /** Returns the applications and tenants. For a user who may only write there are none, and Intake alone decides. */
+    private FederationView view() {
+        return context.applicationsIfAllowed().orElseGet(FederationView::new);
     }
 
     /**
@@ -120,10 +75,13 @@ public final class ApplicationChangeService {
         if (document == null || spec == null) {
             return ReadResult.ok(change);
         }
-        NamespaceState namespace = federation.read(view -> NamespaceState.of(
-                TenantLimitPredictor.wishesOf(view, change.key().namespace())));
-        StoredObjects stored =
-                new StoredObjects(new Application(change.key(), spec), namespace, federation::keptVersions);
+        if (context.applicationsIfAllowed().isEmpty()) {
+            GeneratedValueNotes.withoutFederation(document.value()).forEach(notes);
+            return ReadResult.ok(change);
+        }
+        NamespaceState namespace = NamespaceState.of(
+                TenantLimitPredictor.wishesOf(view(), change.key().namespace()));
+        StoredObjects stored = new StoredObjects(new Application(change.key(), spec), namespace, context::keptVersions);
         // Only Intake can compare sealed values, so it gets the new checksums, in case pods have to restart.
         KeptValues sent = GeneratedValueKeeper.keep(document, stored, ConfigComparison.CERTAINLY_SAME);
         KeptValues predicted = GeneratedValueKeeper.keep(document, stored, ConfigComparison.POSSIBLY_SAME);
@@ -140,7 +98,7 @@ public final class ApplicationChangeService {
         AdmissionResult result = admit(request);
         return Optional.ofNullable(request.spec())
                 .filter(SealedSpecs::hasSealedValues)
-                .flatMap(spec -> federation.sealing().flatMap(sealing -> SealedKeyCheck.problem(spec, sealing)))
+                .flatMap(spec -> context.sealing().flatMap(sealing -> SealedKeyCheck.problem(spec, sealing)))
                 .map(problem -> new AdmissionResult(result.wish(), List.of(), List.of(problem), null))
                 .orElse(result);
     }
@@ -152,7 +110,8 @@ public final class ApplicationChangeService {
             return result;
         }
         // a record that was sent a moment ago may free what the change needs, or replace the expected version
-        Optional<NamespaceState> pending = federation.afterPendingRecords(request.key());
+        Optional<NamespaceState> pending =
+                context.afterPendingRecords(request.key()).map(NewestSpecFinder.NewestSpec::namespace);
         if (pending.isPresent()) {
             return predict(request, pending);
         }
@@ -166,8 +125,7 @@ public final class ApplicationChangeService {
      * left to Intake.
      */
     private boolean isOutdated(AppKey key, ExpectedGeneration expected) {
-        Optional<Wish> current =
-                federation.read(view -> Optional.ofNullable(view.wishes().get(key)));
+        Optional<Wish> current = Optional.ofNullable(view().wishes().get(key));
         return current.filter(wish ->
                         expected.text().matches("[0-9]{1,18}") && Long.parseLong(expected.text()) < wish.generation())
                 .isPresent();
@@ -175,11 +133,8 @@ public final class ApplicationChangeService {
 
     private AdmissionResult predict(ChangeRequest request, Optional<NamespaceState> known) {
         String name = request.key().namespace();
-        record Limits(List<Wish> wishes, Map<String, Tenant> tenants) {}
-        Limits limits = federation.read(view -> new Limits(
-                TenantLimitPredictor.wishesOf(view, name).toList(),
-                Map.copyOf(view.withHiddenNamespaces().tenants())));
-        NamespaceState namespace = known.orElseGet(() -> NamespaceState.of(limits.wishes().stream()));
+        NamespaceState namespace =
+                known.orElseGet(() -> NamespaceState.of(TenantLimitPredictor.wishesOf(view(), name)));
         long offset = namespace.versions().stream()
                         .mapToLong(CurrentVersion::generation)
                         .max()
@@ -188,10 +143,10 @@ public final class ApplicationChangeService {
         return ChangeAdmission.decide(
                 request,
                 namespace,
-                other -> TenantResolver.of(limits.tenants(), other),
-                federation::keptVersions,
+                other -> TenantResolver.of(view().withHiddenNamespaces().tenants(), other),
+                context::keptVersions,
                 offset,
-                clock.instant());
+                context.access().now());
     }
 
     /**
@@ -199,10 +154,9 @@ public final class ApplicationChangeService {
      * owner may change.
      */
     public AdmissionResult checkAsOwner(ChangeRequest request) {
-        Optional<String> owner =
-                federation.read(view -> Optional.ofNullable(view.wishes().get(request.key()))
-                        .filter(wish -> !wish.deleted())
-                        .map(Wish::owner));
+        Optional<String> owner = Optional.ofNullable(view().wishes().get(request.key()))
+                .filter(wish -> !wish.deleted())
+                .map(Wish::owner);
         return check(owner.map(name -> request.withHeaders(request.headers().ownedBy(name)))
                 .orElse(request));
     }
@@ -213,11 +167,12 @@ public final class ApplicationChangeService {
      * @param admitted the result of a check that has passed
      */
     public List<Warning> warnings(AdmissionResult admitted) {
-        List<Warning> warnings = new ArrayList<>(federation.read(view -> ChangeWarnings.of(admitted, view)));
+
+        List<Warning> warnings = new ArrayList<>(ChangeWarnings.of(admitted, view()));
         warnings.addAll(siteWarnings(admitted.wish()));
         warnings.addAll(dataWarnings(admitted));
         if (admitted.wish().wanted().filter(SealedSpecs::hasSealedValues).isPresent()
-                && federation.sealing().isEmpty()) {
+                && context.sealing().isEmpty()) {
             warnings.add(WarningCode.NO_PUBLIC_KEY.of());
         }
         return warnings;
@@ -229,20 +184,19 @@ public final class ApplicationChangeService {
         if (wish.wanted().filter(DataWarnings::concern).isEmpty()) {
             return List.of();
         }
-        List<Wish> kept = federation.read(view -> DataWarnings.needKeptVersions(wish, view))
-                ? federation.keptVersions(wish.application())
-                : List.of();
-        return federation.readPlacements(view -> DataWarnings.ofVersion(wish, admitted.givers(), kept, view));
+        List<Wish> kept =
+                DataWarnings.needKeptVersions(wish, view()) ? context.keptVersions(wish.application()) : List.of();
+        return DataWarnings.ofVersion(wish, admitted.givers(), kept, context.placements());
     }
 
     /**
-     * Predicts where the components of a version would run. The view must have the topics that
-     * {@link DryRunSnapshot#reads} names.
+     * Predicts where the components of a version would run.
      *
      * @param admitted the result of a check that has passed
      */
     public ServerDryRun.Result preview(AdmissionResult admitted) {
-        return new ServerDryRun(federation.read(DryRunSnapshot::of)).run(asStored(admitted.wish()), admitted.givers());
+        return new ServerDryRun(DryRunSnapshot.of(context.viewForDryRun()))
+                .run(asStored(admitted.wish()), admitted.givers());
     }
 
     /**
@@ -266,7 +220,7 @@ public final class ApplicationChangeService {
 
     /** Returns how the federation seals; empty = writers send clear values. */
     private Optional<SealingStatus> sealing() {
-        return federation.sealing().filter(status -> !status.undone());
+        return context.sealing().filter(status -> !status.undone());
     }
 
     /** Returns a change with sealed values if the federation seals, or the problem that sealing makes the change too large. */
@@ -301,30 +255,26 @@ public final class ApplicationChangeService {
     }
 
     /**
-     * Seals and sends a change, whether or not it has been checked.
+     * Seals and sends a change without predicting Intake's verdict. That is for a hub, which reports the real verdict.
      *
      * @throws RequestFailed Refused if {@link #seal} finds a problem
      */
     public SentChange send(ApplicationChange change) {
         ReadResult<ApplicationChange> sealing = seal(change);
         ApplicationChange sealed = sealing.value().orElseThrow(() -> RequestFailed.refused(sealing.sentences()));
-        Instant at = clock.instant();
-        return new SentChange(
-                sealed.request(),
-                federation.send(sealed.key(), sealed.value(), sealed.request().headers()),
-                at);
+        Instant at = context.access().now();
+        return new SentChange(sealed.request(), context.access().write(sealed::writeTo), at);
     }
 
     /** Names the sites that a version empties. The decisions are read only for an application that is spread. */
     private List<Warning> siteWarnings(Wish wish) {
         AppKey key = wish.application();
-        boolean isSpread = federation
-                .read(view -> PublishWarnings.currentSpec(key, view.wishes()))
+        boolean isSpread = PublishWarnings.currentSpec(key, view().wishes())
                 .filter(ApplicationSpec::hasSpread)
                 .isPresent();
         return wish.wanted()
                 .filter(spec -> isSpread)
-                .map(spec -> federation.readPlacements(view -> SiteLossWarnings.of(key, spec, view)))
+                .map(spec -> SiteLossWarnings.of(key, spec, context.placements()))
                 .orElse(List.of());
     }
 }

@@ -1,12 +1,11 @@
 package io.qonnect.client.kafka;
 
-import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
@@ -19,26 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Changes the registrations of clusters without losing what others change at the same time. */
 public final class RegistrationWriter {
     private RegistrationWriter() {}
-
-    /** Returns the registration of a cluster from a view that has read the clusters. */
-    public static ClusterRegistration of(FederationView view, String name) {
-        ClusterRegistration registration = view.registrations().get(name);
-        if (registration == null) {
-            throw RequestFailed.notAccepted("There is no cluster \"" + name + "\". Those registered: "
-                    + String.join(", ", view.clusters().keySet()) + ".");
-        }
-        return registration;
-    }
-
-    /** Serialises a registration, and throws {@link RequestFailed} with all validation errors if it is invalid. */
-    public static byte[] bytes(ClusterRegistration registration) {
-        byte[] bytes = Json.bytes(registration);
-        ReadResult<ClusterRegistration> read = ClusterReader.read(registration.name(), bytes);
-        if (!read.isOk()) {
-            throw RequestFailed.refused(read.sentences());
-        }
-        return bytes;
-    }
 
     /**
      * Changes a registration and returns the position of the new record.
@@ -78,7 +57,7 @@ public final class RegistrationWriter {
     static RecordMetadata change(String name, UnaryOperator<ClusterRegistration> change, RegistrationLog log) {
         FederationView view = new FederationView();
         log.newRecords().forEach(view::accept);
-        RecordMetadata at = log.append(bytes(change.apply(of(view, name))));
+        RecordMetadata at = log.append(changed(view, name, change));
         List<TopicRecord> later = new ArrayList<>();
         while (true) {
             later.addAll(readNewer(name, log));
@@ -95,7 +74,7 @@ public final class RegistrationWriter {
                 log.append(null);
                 throw RequestFailed.notAccepted(name + " was removed meanwhile, and stays so; nothing was changed.");
             }
-            at = log.append(bytes(change.apply(of(view, name))));
+            at = log.append(changed(view, name, change));
         }
     }
 
@@ -107,5 +86,10 @@ public final class RegistrationWriter {
                     "The registration of " + name + " was written, but then Kafka did not answer. It may have"
                             + " overwritten a change that somebody else made at the same time. Check the cluster.");
         }
+    }
+
+    private static byte[] changed(FederationView view, String name, UnaryOperator<ClusterRegistration> change) {
+        return Json.bytes(
+                ClusterRegistrationEditor.requireValid(change.apply(ClusterRegistrationEditor.find(view, name))));
     }
 }

@@ -1,6 +1,8 @@
 package io.qonnect.client.publish;
 
+import io.qonnect.admission.cluster.ClusterReader;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -8,8 +10,10 @@ import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.SecretScope;
 import io.qonnect.kb.cluster.Tier;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reading.LenientMetricValueParser;
+import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -90,12 +94,6 @@ public final class ClusterRegistrationEditor {
                 .withElastic(limits)
                 .withConnectivity(change.connectivity.result())
                 .withSecrets(change.secrets);
-    }
-
-    /** Returns the registration without cordon or drain. Throws {@link RequestFailed} if the cluster is revoked. */
-    public static ClusterRegistration uncordon(ClusterRegistration old) {
-        requireNotRevoked(old);
-        return old.asOpen();
     }
 
     /** Throws {@link RequestFailed} if the cluster is revoked, so that no other command lets it back in. */
@@ -222,5 +220,24 @@ public final class ClusterRegistrationEditor {
         } else {
             target.put(key, value);
         }
+    }
+
+    /** Returns the registration of a cluster from a view that has read the clusters. */
+    public static ClusterRegistration find(FederationView view, String name) {
+        ClusterRegistration registration = view.registrations().get(name);
+        if (registration == null) {
+            throw RequestFailed.notFound("There is no cluster \"" + name + "\". Those registered: "
+                    + String.join(", ", view.clusters().keySet()) + ".");
+        }
+        return registration;
+    }
+
+    /** Returns a registration, and throws {@link RequestFailed} with all validation errors if it is invalid. */
+    public static ClusterRegistration requireValid(ClusterRegistration registration) {
+        ReadResult<ClusterRegistration> read = ClusterReader.read(registration.name(), Json.bytes(registration));
+        if (!read.isOk()) {
+            throw RequestFailed.refused(read.sentences()).causedBy(read.problems());
+        }
+        return registration;
     }
 }

@@ -25,7 +25,6 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.ChangeHeaders;
-import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.Arrays;
@@ -65,25 +64,7 @@ public final class NewestSpecFinder {
      * @param wish null = the application has no version
      * @param namespace the state of its namespace at that time
      */
-    public record NewestSpec(@Nullable Wish wish, NamespaceState namespace) {
-        /** Returns the spec; empty when there is none or it was deleted. */
-        public Optional<ApplicationSpec> spec() {
-            return Optional.ofNullable(wish).flatMap(Wish::wanted);
-        }
-
-        /** Returns the wish; empty when there is none or it is a deletion. */
-        public Optional<Wish> existing() {
-            return Optional.ofNullable(wish).filter(newest -> !newest.deleted());
-        }
-
-        /**
-         * Returns the precondition for a change to this version: the application must still have this generation, or
-         * must not exist if it has no version yet.
-         */
-        public ExpectedGeneration expected() {
-            return wish == null ? ExpectedGeneration.NONE : ExpectedGeneration.of(wish.generation());
-        }
-    }
+    public record NewestSpec(@Nullable Wish wish, NamespaceState namespace) {}
 
     /**
      * Returns the newest version of the application.

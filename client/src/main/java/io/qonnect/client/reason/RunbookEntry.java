@@ -92,6 +92,7 @@ public enum RunbookEntry {
     USE_KEPT("An application keeps more than its tenant allows"),
     UNSCHEDULABLE(EventReasons.UNSCHEDULABLE),
     VERSIONS_DIFFER("Versions differ"),
+    FURTHER_EFFECTS("An operation has further effects"),
     CHANGE_REMOVES("A change deletes or stops something"),
     OTHER_DATA("A component may start on other data"),
     MOVE_CHANGES("A move would change how a component works"),

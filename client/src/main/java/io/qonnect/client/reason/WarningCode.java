@@ -72,6 +72,68 @@ public enum WarningCode {
             RunbookEntry.CHANGE_REMOVES,
             "<application>: <surplus> The other copies are stopped.",
             "To keep them, publish the application with `spread`."),
+    DELETION_RESUMED(
+            Form.NOTE,
+            RunbookEntry.CHANGE_REMOVES,
+            "To be deleted: <application>",
+            "To keep it, set spec.deletionPolicy of its resource to Orphan first."),
+    NO_DELETION_HELD(
+            Form.NOTE,
+            RunbookEntry.NO_EFFECT,
+            "No hub has reported a held deletion[ in <namespace>].",
+            "Check the namespace."),
+    FAILURE_RETRIED(Form.NOTE, RunbookEntry.FURTHER_EFFECTS, "To be tried again: <failure>", "Remove the cause first."),
+    FAILOVERS_RESUMED(
+            Form.NOTE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "The stop to end: <stop>",
+            "Check first that the silent clusters are down."),
+    MOVED_BY_HAND(
+            Form.ADVICE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "<component> stays in <cluster> while that cluster can run it.",
+            "To hand it back: <command>"),
+    MOVES_TOO(
+            Form.NOTE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "<component> moves too, from <old> to <new>.",
+            "A dry run says why."),
+    MOVES_WITH_DATA(
+            Form.NOTE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "<component> takes its data along, and is stopped for a while (<cost>).",
+            "Move it when a pause does no harm."),
+    ONE_COPY_MOVES(
+            Form.NOTE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "The copy in <cluster> moves; the other copies of <component> stay.",
+            "To choose all clusters, use clusterAffinity."),
+    LIMITS_COPIED(
+            Form.NOTE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "The other limits are copied from <tenant>, whose changes no longer apply to <namespace>.",
+            "Delete the tenant to inherit them again."),
+    NOT_THE_DEFAULT_TENANT(
+            Form.ADVICE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "These limits apply to the namespace \"default\" only.",
+            "The tenant of all namespaces without one is <tenant>."),
+    TENANT_MISTAKE(Form.ALERT, RunbookEntry.FURTHER_EFFECTS, "<mistake>", "Correct the tenant's clusters or hosts."),
+    AGENT_REACHES_KAFKA(
+            Form.ADVICE,
+            RunbookEntry.CLUSTER_REVOKED,
+            "The agent of <cluster> can use Kafka until you take its permissions away.",
+            "If Kafka checks none, block <cluster> at the firewall: it can read and write every topic. With allow.everyone.if.no.acl.found=true, block it too: it can still use whatever has no permission."),
+    VERSION_IN_FORCE(
+            Form.NOTE,
+            RunbookEntry.NO_EFFECT,
+            "The content of generation <generation> is in force already, so nothing changes.",
+            "Name another generation."),
+    DELETIONS_UNKNOWN(
+            Form.NOTE,
+            RunbookEntry.NOT_CHECKED,
+            "This Kafka user may not read, so nothing is known of what <loss>.",
+            "Check with a user that may read."),
     SITE_DRAINED(
             Form.NOTE,
             RunbookEntry.CLUSTER_CLOSED,

@@ -1,6 +1,8 @@
 package io.qonnect.client.whatif;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.AppKey;
@@ -65,7 +67,7 @@ public record WhatIfQuestion(
             List<String> words =
                     new ArrayList<>(List.of("set", "qos", DisplayFormatter.app(AppKey.parse(application))));
             weights.forEach((objective, weight) -> words.add(objective + "=" + new Amount(weight, "").text()));
-            return WhatIfScenarioBuilder.command(words);
+            return SuggestedCommandFormatter.command(words);
         }
     }
 

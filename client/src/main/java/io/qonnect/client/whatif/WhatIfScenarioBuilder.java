@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -252,11 +251,6 @@ final class WhatIfScenarioBuilder {
     }
 
     private void applyCommand(String... words) {
-        commands.add(command(List.of(words)));
-    }
-
-    static String command(List<String> words) {
-        return SuggestedCommandFormatter.programName() + " "
-                + words.stream().map(SuggestedCommandFormatter::shellQuote).collect(Collectors.joining(" "));
+        commands.add(SuggestedCommandFormatter.command(List.of(words)));
     }
 }

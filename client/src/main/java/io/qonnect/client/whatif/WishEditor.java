@@ -6,6 +6,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;

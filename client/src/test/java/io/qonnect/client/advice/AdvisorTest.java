@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.history.MonthlyRate;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.whatif.ConsumptionEstimator;
-import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.client.whatif.SettledFederation;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;

@@ -8,9 +8,7 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
-import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.backup.Backup;
-import io.qonnect.client.publish.NewestSpecFinder;
 import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.versions.SpecDiffGenerator;
@@ -33,13 +31,10 @@ import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,25 +53,7 @@ class ApplicationChangeServiceTest {
 
     private final FederationView view = new FederationView();
     private final List<TopicRecord> pending = new ArrayList<>();
-    private final ApplicationChangeService service = new ApplicationChangeService(
-            new ApplicationChangeService.Federation() {
-                @Override
-                public <T> T read(Function<FederationView, T> query) {
-                    return query.apply(view);
-                }
-
-                @Override
-                public Optional<NamespaceState> afterPendingRecords(AppKey application) {
-                    return Optional.of(NewestSpecFinder.newest(view, application, pending, KeptVersions.NONE)
-                            .namespace());
-                }
-
-                @Override
-                public long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-                    return 20;
-                }
-            },
-            InstantSource.fixed(Instant.EPOCH));
+    private final InMemoryAccess access = new InMemoryAccess(view, pending, new ArrayList<>());
 
     @ParameterizedTest
     @CsvSource({"Stays, false", "Follows, false", "Stays, true", "Follows, true"})
@@ -88,7 +65,7 @@ class ApplicationChangeServiceTest {
         ApplicationChange change = republish(store(earlierRelease ? asReleased(stored) : stored));
 
         assertThat(text(change)).doesNotContain("edge", "fog");
-        assertThat(service.check(change.request())).satisfies(result -> {
+        assertThat(access.service().check(change.request())).satisfies(result -> {
             assertThat(result.problems()).isEmpty();
             assertThat(result.noEffect()).isNotNull();
         });
@@ -197,25 +174,26 @@ class ApplicationChangeServiceTest {
     void refusesNothingThatAPendingDeletionFrees() {
         store(read("old", "", component(CLAIM)).wish(7));
         ChangeRequest request = ChangeRequest.publishing(read("new", "", component(CLAIM)), ChangeHeaders.NONE);
-        assertThat(service.check(request).problems())
+        assertThat(access.service().check(request).problems())
                 .extracting(Problem::code)
                 .containsExactly(ErrorCodes.OBJECT_OWNED);
         pending.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 8, 0, "shop/old", null));
-        assertThat(service.check(request).problems()).isEmpty();
+        assertThat(access.service().check(request).problems()).isEmpty();
     }
 
     @Test
     void warnsOfNoDataLossInARenameOrWhenTheGiverIsDeletedLater() {
         store(read("old", "", component(CLAIM, WEB)).wish(7));
-        AdmissionResult result = service.check(
-                ChangeRequest.publishing(read("new", "adopt: true,", component(CLAIM)), ChangeHeaders.NONE));
-        assertThat(service.warnings(result))
+        AdmissionResult result = access.service()
+                .check(ChangeRequest.publishing(read("new", "adopt: true,", component(CLAIM)), ChangeHeaders.NONE));
+        assertThat(access.service().warnings(result))
                 .containsExactly(WarningCode.OBJECTS_TAKEN.of("shop/old", "PersistentVolumeClaim/data"));
 
         result.newVersions().forEach(this::store);
-        assertThat(service.warnings(
-                        service.check(ApplicationChange.deleting(new AppKey("shop", "old"), false, ChangeHeaders.NONE)
-                                .request())))
+        assertThat(access.service()
+                        .warnings(access.service()
+                                .check(ApplicationChange.deleting(new AppKey("shop", "old"), false, ChangeHeaders.NONE)
+                                        .request())))
                 .isEmpty();
     }
 
@@ -226,8 +204,11 @@ class ApplicationChangeServiceTest {
                         "spec: {selector",
                         "spec: {serviceName: web, volumeClaimTemplates: [{metadata: {name: disk}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}], selector");
         store(read("old", "", component(set)).wish(7));
-        assertThat(service.warnings(service.check(ChangeRequest.publishing(
-                        read("new", "adopt: true,", component(set.replace("disk", "other"))), ChangeHeaders.NONE))))
+        assertThat(access.service()
+                        .warnings(access.service()
+                                .check(ChangeRequest.publishing(
+                                        read("new", "adopt: true,", component(set.replace("disk", "other"))),
+                                        ChangeHeaders.NONE))))
                 .contains(WarningCode.CLAIMS_DELETED.of("claim", "disk-web-*"));
     }
 
@@ -239,7 +220,7 @@ class ApplicationChangeServiceTest {
                 component(WEB.replace(
                         "spec: {containers",
                         "spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}], containers")));
-        SentChange sent = service.send(republish(store(asReleased(mounting.wish(7)))));
+        SentChange sent = access.service().send(republish(store(asReleased(mounting.wish(7)))));
         assertThat(sent.verdict(view).outcome()).isEqualTo(ChangeVerdict.Outcome.Waiting);
 
         put(

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.GeneratedValue;
 import io.qonnect.admission.application.GeneratedValueAnnotation;
-import io.qonnect.admission.change.NamespaceState;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.RequestFailed;
@@ -40,13 +39,10 @@ import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.kb.topic.Topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -66,25 +62,7 @@ class SealedChangeTest {
     private final ApplicationVersionCollector versions = new ApplicationVersionCollector();
     private final List<TopicRecord> specs = new ArrayList<>();
 
-    private final ApplicationChangeService service = new ApplicationChangeService(
-            new ApplicationChangeService.Federation() {
-                @Override
-                public <T> T read(Function<FederationView, T> query) {
-                    return query.apply(view);
-                }
-
-                @Override
-                public Optional<NamespaceState> afterPendingRecords(AppKey application) {
-                    return Optional.of(newest().namespace());
-                }
-
-                @Override
-                public long send(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-                    specs.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 20, 0, application.toString(), value));
-                    return 20;
-                }
-            },
-            InstantSource.fixed(Instant.EPOCH));
+    private final InMemoryAccess access = new InMemoryAccess(view, specs, specs);
 
     @BeforeEach
     void announceTheKey() {
@@ -104,7 +82,7 @@ class SealedChangeTest {
             })
     void sendsNoClearValueAndTheDocumentOpensToTheSameApplication(String manifests) throws Exception {
         ApplicationChange change = change(manifests);
-        service.send(change);
+        access.service().send(change);
 
         JsonNode sent = Json.mapper().readTree(specs.get(0).value());
         assertThat(sent.toString()).doesNotContain("hunter2");
@@ -117,7 +95,7 @@ class SealedChangeTest {
     void sendsNothingIfSealingMakesTheDocumentTooLarge() {
         ApplicationChange change = change(SECRET.replace("hunter2", "x".repeat(900_000)));
 
-        assertThatThrownBy(() -> service.send(change))
+        assertThatThrownBy(() -> access.service().send(change))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining("once its Secrets are sealed");
         assertThat(specs).isEmpty();
@@ -127,7 +105,9 @@ class SealedChangeTest {
     void refusesTooManyValuesBeforeItSealsAny() {
         String values = IntStream.range(0, 5_000).mapToObj(i -> "k" + i + ": v").collect(Collectors.joining(", "));
 
-        assertThat(service.seal(change(SECRET.replace("user: ann", values))).sentences())
+        assertThat(access.service()
+                        .seal(change(SECRET.replace("user: ann", values)))
+                        .sentences())
                 .singleElement()
                 .asString()
                 .contains("5001 values");
@@ -139,8 +119,9 @@ class SealedChangeTest {
         ApplicationChange again = ApplicationChange.republishing(
                         SHOP, StoredSpecReader.written(view, stored), ChangeHeaders.NONE)
                 .orElseThrow();
-        SentChange sent = service.send(again);
-        assertThat(sent.needsEvents(view, service.check(again.request()))).isTrue();
+        SentChange sent = access.service().send(again);
+        assertThat(sent.needsEvents(view, access.service().check(again.request())))
+                .isTrue();
         assertThat(sent.verdict(view).outcome()).isEqualTo(ChangeVerdict.Outcome.Waiting);
 
         put(
@@ -163,12 +144,12 @@ class SealedChangeTest {
     @Test
     void aChangeAfterAnUnchangedPublishExpectsTheGenerationInForce() throws SealException {
         store(SECRET, 7);
-        service.send(change(SECRET));
-        assertThat(newest().expected()).isEqualTo(ExpectedGeneration.of(7));
+        access.service().send(change(SECRET));
+        assertThat(newest().wish()).extracting(Wish::generation).isEqualTo(7L);
 
         specs.clear();
-        service.send(change(SECRET.replace("user:", "login:")));
-        assertThat(newest().expected()).isEqualTo(ExpectedGeneration.of(20));
+        access.service().send(change(SECRET.replace("user:", "login:")));
+        assertThat(newest().wish()).extracting(Wish::generation).isEqualTo(20L);
     }
 
     @Test
@@ -176,9 +157,12 @@ class SealedChangeTest {
         store(SECRET, 7);
         ChangeHeaders outdated = ChangeHeaders.NONE.expecting(ExpectedGeneration.of(3));
 
-        assertThat(service.check(change(SECRET).request().withHeaders(outdated)).problems())
+        assertThat(access.service()
+                        .check(change(SECRET).request().withHeaders(outdated))
+                        .problems())
                 .isEmpty();
-        assertThat(service.check(change(SECRET.replace("user:", "login:"))
+        assertThat(access.service()
+                        .check(change(SECRET.replace("user:", "login:"))
                                 .request()
                                 .withHeaders(outdated))
                         .problems())
@@ -206,8 +190,9 @@ class SealedChangeTest {
                         "- user: '***'",
                         "+ password: '*** (sealed anew)'",
                         "+ user: '*** (sealed anew)'")
-                .isEqualTo(
-                        diff(stored, service.seal(clear).orElseThrow().request().spec()));
+                .isEqualTo(diff(
+                        stored,
+                        access.service().seal(clear).orElseThrow().request().spec()));
     }
 
     @Test
@@ -243,17 +228,17 @@ class SealedChangeTest {
                                 1,
                                 List.of())));
 
-        ApplicationChange kept = service.keepGeneratedValues(
-                        new ApplicationChange(rendered.request(), Json.bytes(document), false), note -> {})
+        ApplicationChange kept = access.service()
+                .keepGeneratedValues(new ApplicationChange(rendered.request(), Json.bytes(document), false), note -> {})
                 .orElseThrow();
-        service.send(kept);
+        access.service().send(kept);
 
         assertThat(diff(stored, kept.request().spec())).hasSize(2).allMatch(line -> line.contains("user"));
         JsonNode sent = Json.mapper().readTree(specs.get(0).value());
         SecretSealer.open(sent, "shop", keys);
         assertThat(sent.findValuesAsText("password")).containsExactly("hunter2");
         assertThat(sent.findValuesAsText("checksum")).containsExactly("sum-of-fresh");
-        assertThat(newest().expected()).isEqualTo(ExpectedGeneration.of(7));
+        assertThat(newest().wish()).extracting(Wish::generation).isEqualTo(7L);
     }
 
     private NewestSpecFinder.NewestSpec newest() {

@@ -28,7 +28,7 @@ class RegistrationWriterTest {
     @Test
     void refusesInvalidRegistrations() {
         ClusterRegistration bad = ClusterRegistrationEditor.apply(OLD, Map.of("gateway", "http://10.0.0.7:80"));
-        assertThatThrownBy(() -> RegistrationWriter.bytes(bad))
+        assertThatThrownBy(() -> ClusterRegistrationEditor.requireValid(bad))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining(
                         "gatewayAddress is \"http://10.0.0.7:80\"; it must be a host name or an IP address")
@@ -86,7 +86,7 @@ class RegistrationWriterTest {
         log.others.add(() -> log.write(OLD.asCordoned()));
 
         assertThat(declareRegion().offset()).isEqualTo(5);
-        ClusterRegistration now = RegistrationWriter.of(log.view(), OLD.name());
+        ClusterRegistration now = ClusterRegistrationEditor.find(log.view(), OLD.name());
         assertThat(now).isEqualTo(ClusterRegistrationEditor.apply(OLD.asCordoned(), Map.of("region", "north")));
     }
 
@@ -100,7 +100,7 @@ class RegistrationWriterTest {
         log.afterwards = () -> log.write(OLD.asDraining());
 
         assertThat(declareRegion().offset()).isEqualTo(1);
-        assertThat(RegistrationWriter.of(log.view(), OLD.name())).isEqualTo(OLD.asDraining());
+        assertThat(ClusterRegistrationEditor.find(log.view(), OLD.name())).isEqualTo(OLD.asDraining());
     }
 
     @Test
@@ -116,6 +116,6 @@ class RegistrationWriterTest {
     void repairsInvalidRegistration() {
         ClusterRegistration bad = ClusterRegistrationEditor.apply(OLD, Map.of("gateway", "10.0.0.7:80"));
         ClusterRegistration mended = ClusterRegistrationEditor.apply(bad, Map.of("gateway", "10.0.0.7"));
-        assertThat(RegistrationWriter.bytes(mended)).isEqualTo(Json.bytes(OLD));
+        assertThat(ClusterRegistrationEditor.requireValid(mended)).isEqualTo(OLD);
     }
 }

@@ -7,7 +7,6 @@ import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.whatif.PlacementChange;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.admission.cluster.ClusterReader;
+import io.qonnect.client.operation.UncordonCluster;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.Tier;
@@ -105,7 +106,8 @@ class ClusterRegistrationEditorTest {
                 .isTrue();
         assertThatThrownBy(() -> ClusterRegistrationEditor.apply(revoked, Map.of("cordoned", "false")))
                 .hasMessageContaining("is revoked");
-        assertThatThrownBy(() -> ClusterRegistrationEditor.uncordon(revoked)).hasMessageContaining("--undo");
+        assertThatThrownBy(() -> new UncordonCluster(revoked.name()).edit(revoked))
+                .hasMessageContaining("--undo");
     }
 
     @Test

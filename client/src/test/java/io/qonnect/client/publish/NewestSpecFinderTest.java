@@ -14,7 +14,6 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
-import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;
@@ -90,19 +89,22 @@ class NewestSpecFinderTest {
     @Test
     void expectsTheGenerationThatIntakeWillHave() {
         publish("shop", "web:1");
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
-                .isEqualTo(ExpectedGeneration.of(7));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).wish())
+                .extracting(Wish::generation)
+                .isEqualTo(7L);
         publish("shop", "web:2");
         publish("shop", "web:2");
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
-                .isEqualTo(ExpectedGeneration.of(9));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).wish())
+                .extracting(Wish::generation)
+                .isEqualTo(9L);
         inbox.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 11, 0, "shop", OrphanDeletionFormat.orphan()));
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
-                .isEqualTo(ExpectedGeneration.of(11));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).wish())
+                .extracting(Wish::generation)
+                .isEqualTo(11L);
         assertThat(newest()).isEmpty();
         assertThat(NewestSpecFinder.newest(view, AppKey.parse("bank"), inbox, KeptVersions.NONE)
-                        .expected())
-                .isEqualTo(ExpectedGeneration.NONE);
+                        .wish())
+                .isNull();
     }
 
     @Test
@@ -124,8 +126,9 @@ class NewestSpecFinderTest {
         view.accept(TopicRecord.withoutHeaders(Topics.APPLICATIONS, 0, 1, 0, "shop/shop", Json.bytes(stored)));
 
         publish("shop", "web:1");
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
-                .isEqualTo(ExpectedGeneration.of(7));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).wish())
+                .extracting(Wish::generation)
+                .isEqualTo(7L);
         publish("shop", "web:2");
         assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).wish())
                 .isEqualTo(tenant.restrictToClusters(shop("web:2")).wish(9));
@@ -136,8 +139,9 @@ class NewestSpecFinderTest {
     }
 
     private Optional<String> newest() {
-        return NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE)
-                .spec()
+        return Optional.ofNullable(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE)
+                        .wish())
+                .flatMap(Wish::wanted)
                 .map(NewestSpecFinderTest::image);
     }
 
@@ -182,7 +186,8 @@ class NewestSpecFinderTest {
                 .replace("{name: shop}", "{name: shop, " + metadata + "}")
                 .getBytes(StandardCharsets.UTF_8);
         inbox.add(TopicRecord.withoutHeaders(Topics.SPECS, 0, 8, 0, "shop", document));
-        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).expected())
-                .isEqualTo(ExpectedGeneration.of(7));
+        assertThat(NewestSpecFinder.newest(view, SHOP, inbox, KeptVersions.NONE).wish())
+                .extracting(Wish::generation)
+                .isEqualTo(7L);
     }
 }

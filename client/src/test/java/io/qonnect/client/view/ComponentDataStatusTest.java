@@ -4,10 +4,10 @@ import static io.qonnect.client.dryrun.simulation.DataFederation.APP;
 import static io.qonnect.client.dryrun.simulation.DataFederation.HOME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.change.MoveByHand;
 import io.qonnect.client.dryrun.simulation.DataFederation;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.incident.IncidentFinder;
+import io.qonnect.client.operation.MoveByHand;
 import io.qonnect.client.view.OperationProgress.Outcome;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.data.DataStatus;

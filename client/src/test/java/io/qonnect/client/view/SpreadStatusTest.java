@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.qonnect.client.change.MoveByHand;
 import io.qonnect.client.health.Activity;
 import io.qonnect.client.incident.IncidentFinder;
+import io.qonnect.client.operation.MoveByHand;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.OperationProgress.Outcome;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;

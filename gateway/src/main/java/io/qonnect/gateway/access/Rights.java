@@ -1,5 +1,6 @@
 package io.qonnect.gateway.access;
 
+import io.qonnect.client.change.Right;
 import io.qonnect.client.view.Visibility;
 
 /**
@@ -21,6 +22,16 @@ public record Rights(NamespaceSet view, NamespaceSet change, boolean operate) im
 
     public boolean mayChange(String namespace) {
         return mayView(namespace) && change.contains(namespace);
+    }
+
+    public boolean allows(Right right) {
+        return switch (right.kind()) {
+            case View -> mayView(right.namespace());
+            case Change -> mayChange(right.namespace());
+            case ChangeAll -> view.all() && change.all();
+            case Operate -> operate;
+            case Administer -> operate && allows(Right.CHANGE_ALL);
+        };
     }
 
     /** Whether the user may view the clusters. Every user who has any right may view them. */

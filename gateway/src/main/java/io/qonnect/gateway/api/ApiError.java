@@ -92,7 +92,11 @@ public final class ApiError extends RuntimeException {
 
     /** Converts a failure of the client library, which is caused by the input or by the state of the federation. */
     static ApiError of(RequestFailed failed) {
+        if (!failed.problems().isEmpty()) {
+            return refused(failed.problems());
+        }
         return switch (failed.kind()) {
+            case NotFound -> new ApiError(404, String.join(" ", failed.sentences()));
             case Refused, Usage -> refused(null, failed.sentences());
             case NotAccepted, Unknown -> new ApiError(409, String.join(" ", failed.sentences()));
         };

@@ -5,24 +5,20 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.client.change.ApplicationChangeService;
-import io.qonnect.client.change.ChangeWarnings;
+import io.qonnect.client.change.ChangeContext;
 import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.dryrun.ServerDryRun;
+import io.qonnect.client.operation.VersionPreview;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.AppExplanation;
 import io.qonnect.client.view.ComponentStatus;
 import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.IgnoredInput;
+import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.SiteChanges;
 import io.qonnect.client.view.SlotStatus;
-import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.client.view.WavePlan;
 import io.qonnect.client.whatif.ConsumptionEstimator;
-import io.qonnect.gateway.access.Rights;
-import io.qonnect.gateway.model.FederationModel;
-import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -30,7 +26,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,27 +60,12 @@ record ApplicationChangePreview(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<WavePlan> waves) {
 
     /** Returns the preview of a version that has passed the checks. */
-    static ApplicationChangePreview ofVersion(
-            FederationModel model,
-            AdmissionResult admitted,
-            ApplicationChangeService changes,
-            List<Warning> notes,
-            Rights rights,
-            Instant now) {
-        ServerDryRun.Result answer = changes.preview(admitted);
-        AppKey key = admitted.wish().application();
-        Application wanted = new Application(key, admitted.wish().wanted().orElseThrow());
-        Optional<Wish> inForce = model.read(state -> ApplicationQueryHandlers.wish(state, key));
-        DryRunResult result = answer.outlook();
-        List<Warning> warnings = new ArrayList<>(PublishWarnings.ofDocument(wanted.spec()));
-        warnings.addAll(notes);
-        PublishWarnings.ofDestroyedClaims(result.deletions()).ifPresent(warnings::add);
-        warnings.addAll(ChangeWarnings.ofHandovers(admitted));
-        warnings.addAll(changes.dataWarnings(admitted));
-        answer.uncheckedKinds().ifPresent(warnings::add);
-        model.read(state -> ChangeWarnings.ofSealedValues(admitted, state.view()))
-                .ifPresent(warnings::add);
-        warnings.addAll(model.read(state -> IgnoredInput.ofApplication(wanted.spec(), state.view())));
+    static ApplicationChangePreview ofVersion(FederationView view, VersionPreview preview, Instant now) {
+        AppKey key = preview.wish().application();
+        Optional<Wish> inForce = Optional.ofNullable(view.wishes().get(key));
+        DryRunResult result = preview.outlook();
+        List<Warning> warnings = new ArrayList<>(preview.warnings());
+        PublishWarnings.ofDestroyedClaims(result.deletions()).ifPresent(loss -> warnings.add(0, loss));
         return new ApplicationChangePreview(
                 key,
                 inForce.map(Wish::generation).orElse(null),
@@ -93,13 +73,11 @@ record ApplicationChangePreview(
                 result.explanation(),
                 result.deletions(),
                 result.endedCalls(),
-                answer.replacements(),
-                model.read(state -> UnroutedCallDetector.unlinkedInPreview(
-                        key, wanted.spec(), state.view().wishes(), rights)),
+                preview.replacements(),
+                preview.unlinked(),
                 warnings,
-                diff(key, inForce, wanted.spec()),
-                ConsumptionEstimator.compare(
-                        model.read(state -> DryRunSnapshot.of(state.view())), admitted.wish(), result.places(), now),
+                diff(key, inForce, preview.wish().spec()),
+                ConsumptionEstimator.compare(DryRunSnapshot.of(view), preview.wish(), result.places(), now),
                 result.waves());
     }
 
@@ -107,20 +85,22 @@ record ApplicationChangePreview(
      * Returns the preview of deleting an application. If the application is orphaned, all its objects stay in the
      * clusters.
      */
-    static ApplicationChangePreview ofDeletion(Wish inForce, List<ComponentStatus> components, boolean orphan) {
+    static ApplicationChangePreview ofDeletion(ChangeContext context, Wish inForce, AdmissionResult admitted) {
         AppKey key = inForce.application();
         return new ApplicationChangePreview(
                 key,
                 inForce.generation(),
-                components.stream()
+                ComponentStatus.of(context.placements(), key).stream()
                         .flatMap(ApplicationChangePreview::endingPlaces)
                         .toList(),
                 null,
-                orphan ? List.of() : ObjectDeletion.of(inForce.wanted().orElseThrow(), null),
+                admitted.wish().orphan()
+                        ? List.of()
+                        : ObjectDeletion.of(inForce.wanted().orElseThrow(), null),
                 List.of(),
                 List.of(),
                 List.of(),
-                orphan ? List.of() : PublishWarnings.ofDeletion(key, Map.of(key, inForce)),
+                new ApplicationChangeService(context).warnings(admitted),
                 diff(key, Optional.of(inForce), null),
                 null,
                 List.of());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.operation.ResumeApplication;
 import io.qonnect.client.publish.StoredSpecReader;
 import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.text.DisplayFormatter;
@@ -187,7 +188,7 @@ final class ApplicationQueryHandlers {
                     state.view()
                             .decisionState()
                             .decision(key)
-                            .filter(ApplicationOrderHandlers::isResumable)
+                            .filter(ResumeApplication::isPossible)
                             .isPresent(),
                     entry.components(),
                     wish.flatMap(Wish::wanted)

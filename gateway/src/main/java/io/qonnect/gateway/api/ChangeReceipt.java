@@ -1,6 +1,9 @@
 package io.qonnect.gateway.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.kb.name.AppKey;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,4 +17,5 @@ record ChangeReceipt(
         String topic,
         long offset,
         @Nullable AppKey application,
-        @Nullable Long generation) {}
+        @Nullable Long generation,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Warning> warnings) {}

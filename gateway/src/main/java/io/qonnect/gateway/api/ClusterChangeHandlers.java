@@ -1,88 +1,64 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.admission.cluster.ClusterReader;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.publish.ClusterRegistrationEditor;
-import io.qonnect.client.view.PlacementBlockers;
+import io.qonnect.client.operation.ClusterOperation;
+import io.qonnect.client.operation.DrainCluster;
+import io.qonnect.client.operation.Plan;
+import io.qonnect.client.operation.SetCluster;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
-import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.order.OperatorOrder;
-import io.qonnect.kb.problem.ReadResult;
-import io.qonnect.kb.record.Json;
-import io.qonnect.kb.topic.Topics;
+import io.qonnect.kb.record.ChangeHeaders;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** The API operations that change clusters, or predict what a change would do. */
 final class ClusterChangeHandlers {
-    private final FederationModel model;
-    private final UserChangeWriter writer;
+    private final GatewayFederation federation;
 
     /** The request body that changes a cluster: field names and new values, as for {@code qonnect set cluster}. */
     static final class DeclaredValues extends LinkedHashMap<String, String> {}
 
-    ClusterChangeHandlers(FederationModel model, UserChangeWriter writer) {
-        this.model = model;
-        this.writer = writer;
-    }
+    /** The answer to the what-if question that a change amounts to, with the warnings of the change. */
+    record ClusterChangePreview(
+            @JsonUnwrapped WhatIfAnswer answer,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Warning> warnings) {}
 
-    ApiReply cordon(ApiRequest request) {
-        return change(request, ClusterRegistration::asCordoned);
-    }
-
-    ApiReply uncordon(ApiRequest request) {
-        return change(request, ClusterRegistrationEditor::uncordon);
+    ClusterChangeHandlers(GatewayFederation federation) {
+        this.federation = federation;
     }
 
     ApiReply drain(ApiRequest request) {
-        return change(request, request.flag("force") ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
-    }
-
-    ApiReply revoke(ApiRequest request) {
-        return change(request, ClusterRegistration::asRevoked);
+        return change(request, cluster -> new DrainCluster(cluster, request.flag("force")));
     }
 
     ApiReply declare(ApiRequest request) {
         Map<String, String> values = request.body(DeclaredValues.class);
         values.replaceAll((field, value) -> Objects.requireNonNullElse(value, ""));
-        return change(request, registration -> ClusterRegistrationEditor.apply(registration, values));
+        return change(request, cluster -> new SetCluster(cluster, values));
     }
 
-    private ApiReply change(ApiRequest request, UnaryOperator<ClusterRegistration> change) {
-        String name = request.name("cluster");
-        boolean preview = request.flag("dryRun");
-        if (!preview) {
-            requireOperate(request);
+    /** Runs or previews an operation on the cluster in the path. */
+    ApiReply change(ApiRequest request, Function<String, ClusterOperation> onCluster) {
+        ClusterOperation operation = onCluster.apply(request.name("cluster"));
+        if (!request.flag("dryRun")) {
+            return federation.run(request, operation, null);
         }
-        ClusterRegistration changed = change.apply(
-                model.read(state -> Optional.ofNullable(state.view().clusters().get(name)))
-                        .orElseThrow(() -> ClusterQueryHandlers.missing(name)));
-        ReadResult<ClusterRegistration> read = ClusterReader.read(name, Json.bytes(changed));
-        if (!read.isOk()) {
-            throw ApiError.refused(read.problems());
+        Plan<ClusterRegistration> plan =
+                operation.plan(federation.change(request, request.rights(), ChangeHeaders.NONE));
+        DryRunSnapshot snapshot = snapshot();
+        if (!snapshot.members().containsKey(operation.cluster())) {
+            throw ClusterQueryHandlers.missing(operation.cluster());
         }
-        if (preview) {
-            return answer(request, WhatIfEvaluator.ifRegistered(federation(), changed, request.now()));
-        }
-        long offset = writer.cluster(name, change, request.user().name());
-        return ApiReply.accepted(new ChangeReceipt(Topics.CLUSTERS, offset, null, null));
-    }
-
-    /** Resumes the failovers that were paused because many clusters fell silent at once. */
-    ApiReply resume(ApiRequest request) {
-        requireOperate(request);
-        if (model.read(state -> PlacementBlockers.massFailure(state.view())).isEmpty()) {
-            throw new ApiError(409, "No mass-failure stop holds: there is nothing to resume.");
-        }
-        OperatorOrder order = new OperatorOrder(OperatorOrder.Kind.Resume, null, null, request.now(), null);
-        return ApiReply.accepted(new ChangeReceipt(
-                Topics.ORDERS, writer.order(order, request.user().name()), null, null));
+        WhatIfAnswer answer = WhatIfEvaluator.ifRegistered(snapshot, plan.change(), request.now());
+        return ApiReply.json(new ClusterChangePreview(answer.only(request::includes), plan.warnings()));
     }
 
     ApiReply whatIf(ApiRequest request) {
@@ -93,20 +69,11 @@ final class ClusterChangeHandlers {
         if (foreign) {
             throw new ApiError(403, "The question names a namespace that you may not view.");
         }
-        return answer(request, WhatIfEvaluator.answer(federation(), question, request.now()));
+        return ApiReply.json(
+                WhatIfEvaluator.answer(snapshot(), question, request.now()).only(request::includes));
     }
 
-    private DryRunSnapshot federation() {
-        return model.read(state -> DryRunSnapshot.of(state.view()));
-    }
-
-    private static ApiReply answer(ApiRequest request, WhatIfAnswer answer) {
-        return ApiReply.json(answer.only(request::includes));
-    }
-
-    private static void requireOperate(ApiRequest request) {
-        if (!request.rights().operate()) {
-            throw new ApiError(403, "You may not operate clusters. Log in, or ask an operator for the right.");
-        }
+    private DryRunSnapshot snapshot() {
+        return federation.model().read(state -> DryRunSnapshot.of(state.view()));
     }
 }

@@ -1,11 +1,21 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.operation.CordonCluster;
+import io.qonnect.client.operation.OrderOperation;
+import io.qonnect.client.operation.PauseApplication;
+import io.qonnect.client.operation.ResumeApplication;
+import io.qonnect.client.operation.ResumeDeletions;
+import io.qonnect.client.operation.ResumeFailovers;
+import io.qonnect.client.operation.RevokeCluster;
+import io.qonnect.client.operation.UncordonCluster;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.runbook.RunbookArticle;
 import io.qonnect.gateway.runbook.RunbookParser;
+import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -49,22 +59,24 @@ public final class OperationDispatcher {
         byId.put("getRanking", applications::ranking);
         byId.put("getComponent", new ComponentQueryHandlers(model)::get);
 
-        ApplicationChangeHandlers applicationChanges = new ApplicationChangeHandlers(model, writer);
+        GatewayFederation changes = new GatewayFederation(model, writer);
+        ApplicationChangeHandlers applicationChanges = new ApplicationChangeHandlers(changes);
         byId.put("publishApplication", applicationChanges::publish);
         byId.put("replaceApplication", applicationChanges::replace);
         byId.put("deleteApplication", applicationChanges::delete);
         byId.put("setWeights", applicationChanges::setWeights);
         byId.put("rollBack", applicationChanges::rollBack);
         byId.put("getSealing", request -> applicationChanges.sealing());
-        ApplicationOrderHandlers orders = new ApplicationOrderHandlers(models.present(), writer);
-        byId.put("listNamespaces", applications::namespaces);
-        byId.put("resumeApplication", orders::resume);
-        byId.put("pauseApplication", orders::pause);
-        byId.put("unpauseApplication", orders::unpause);
 
-        HeldDeletionHandlers heldDeletions = new HeldDeletionHandlers(model, writer);
-        byId.put("listHeldDeletions", heldDeletions::list);
-        byId.put("resumeDeletions", heldDeletions::resume);
+        byId.put("listNamespaces", applications::namespaces);
+        byId.put("resumeApplication", order(changes, ResumeApplication::new));
+        byId.put("pauseApplication", order(changes, key -> new PauseApplication(key, true)));
+        byId.put("unpauseApplication", order(changes, key -> new PauseApplication(key, false)));
+
+        byId.put("listHeldDeletions", new HeldDeletionHandlers(model)::list);
+        byId.put(
+                "resumeDeletions",
+                request -> changes.run(request, new ResumeDeletions(request.name("namespace")), null));
 
         ClusterQueryHandlers clusters = new ClusterQueryHandlers(models);
         byId.put("listClusters", clusters::list);
@@ -79,15 +91,20 @@ public final class OperationDispatcher {
         byId.put("listTenants", new TenantQueryHandlers(model)::list);
         byId.put("listSources", new SourceQueryHandlers(models)::list);
 
-        ClusterChangeHandlers clusterChanges = new ClusterChangeHandlers(model, writer);
+        ClusterChangeHandlers clusterChanges = new ClusterChangeHandlers(changes);
         byId.put("listSentSecrets", clusters::sentSecrets);
-        byId.put("revoke", clusterChanges::revoke);
-        byId.put("cordon", clusterChanges::cordon);
-        byId.put("uncordon", clusterChanges::uncordon);
+        byId.put("revoke", request -> clusterChanges.change(request, RevokeCluster::new));
+        byId.put("cordon", request -> clusterChanges.change(request, CordonCluster::new));
+        byId.put("uncordon", request -> clusterChanges.change(request, UncordonCluster::new));
         byId.put("drain", clusterChanges::drain);
         byId.put("declareValues", clusterChanges::declare);
-        byId.put("resumeFederation", clusterChanges::resume);
+        byId.put("resumeFederation", request -> changes.run(request, new ResumeFailovers(), null));
         byId.put("whatIf", clusterChanges::whatIf);
+    }
+
+    private static Function<ApiRequest, ApiReply> order(
+            GatewayFederation changes, Function<AppKey, OrderOperation> onApplication) {
+        return request -> changes.run(request, onApplication.apply(request.application()), request.application());
     }
 
     /** Returns the operation {@code join}, whose sender has a token instead of a login. */

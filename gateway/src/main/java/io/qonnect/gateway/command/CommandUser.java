@@ -1,6 +1,7 @@
 package io.qonnect.gateway.command;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.Right;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;
@@ -94,26 +95,14 @@ final class CommandUser {
                         + (user.whyNoRights() == null ? "" : " " + user.whyNoRights()));
     }
 
-    void requireView(String namespace) {
-        lookUp(namespace);
-        require(rights.mayView(namespace), refusal("view the namespace " + namespace));
-    }
-
-    void requireChange(String namespace) {
-        lookUp(namespace);
-        require(rights.mayChange(namespace), refusal("change applications in the namespace " + namespace));
-    }
-
-    void requireChangeEverywhere() {
-        require(rights.view().all() && rights.change().all(), refusal("change applications in all namespaces"));
-    }
-
-    void requireOperate() {
-        require(rights.operate(), refusal("operate clusters"));
-    }
-
-    private String refusal(String action) {
-        return "You may not " + action + " as " + DisplayFormatter.plain(name()) + ". Ask an operator for the right.";
+    void require(Right right) {
+        if (!right.namespace().isEmpty()) {
+            lookUp(right.namespace());
+        }
+        require(
+                rights.allows(right),
+                "You may not " + right.action("the namespace " + right.namespace()) + " as "
+                        + DisplayFormatter.plain(name()) + ". Ask an operator for the right.");
     }
 
     private static void require(boolean allowed, String otherwise) {

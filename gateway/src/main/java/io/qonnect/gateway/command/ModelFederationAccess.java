@@ -1,31 +1,27 @@
 package io.qonnect.gateway.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.access.FederationAccess;
-import io.qonnect.cli.access.RecordPosition;
-import io.qonnect.client.change.SentChange;
+import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.Right;
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.history.Savings;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.versions.ApplicationVersionCollector;
-import io.qonnect.client.versions.SecretValueMasker;
 import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.DerivedStatusCache;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.client.view.ViewFeed;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.gateway.access.Rights;
+import io.qonnect.gateway.api.ApiError;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
-import io.qonnect.kb.application.Application;
-import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.order.OperatorOrder;
-import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -38,18 +34,20 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToLongFunction;
 
 /** Gives one command copies of the gateway's models that have only what its user may view. The models are locked only while they are copied. */
 final class ModelFederationAccess implements FederationAccess {
     private static final String BROKERS = "the gateway's brokers";
 
+    /** How long a command waits for its change to reach the model, so that the user's next command sees the change. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
+
     private final GatewayModels models;
     private final Function<Collection<String>, DiagnosisInput.Kafka> brokers;
     private final InstantSource clock;
     private final CommandUser user;
-    private final CommandChangeWriter writer;
+    private final UserChangeWriter writer;
     private final WorkTurn turn;
     private final Consumer<String> warnings;
     private boolean warnedOfStaleness;
@@ -64,7 +62,7 @@ final class ModelFederationAccess implements FederationAccess {
         this.user = user;
         this.turn = turn;
         this.warnings = warnings;
-        writer = new CommandChangeWriter(models.present(), backend.writer(), user, turn, clock);
+        writer = backend.writer();
     }
 
     /** Returns what the user may read now, and says once in each outage that the models are old. */
@@ -142,11 +140,6 @@ final class ModelFederationAccess implements FederationAccess {
     }
 
     @Override
-    public Optional<FederationView> viewIfAllowed(Predicate<String> topics) {
-        return Optional.of(view(topics));
-    }
-
-    @Override
     public FederationView viewForDryRun() {
         // a refusal or a warning must come before the turn, which any output ends
         reader();
@@ -176,9 +169,9 @@ final class ModelFederationAccess implements FederationAccess {
 
     /** Returns no records, because the gateway does not read {@code specs}. Instead, each of its commands waits for Intake's verdict. */
     @Override
-    public List<TopicRecord> pendingSpecs(FederationView view, AppKey application) {
+    public Optional<List<TopicRecord>> pendingSpecs(FederationView view, AppKey application) {
         copy(view, Topics.deadLetters(Topics.SPECS)::equals);
-        return List.of();
+        return Optional.of(List.of());
     }
 
     @Override
@@ -228,44 +221,46 @@ final class ModelFederationAccess implements FederationAccess {
         return user.rights().operate();
     }
 
-    /** Needs the right to change if the document has Secrets: a preview shows whether their values differ, so a viewer could test guesses. */
-    @Override
-    public void requirePreview(Application document) {
-        AppKey key = document.key();
-        if (SecretValueMasker.hidesAnything(key, document.spec())) {
-            user.requireChange(key.namespace());
-        } else {
-            user.requireView(key.namespace());
-        }
-    }
-
     @Override
     public String author() {
         return user.name();
     }
 
     @Override
-    public RecordPosition sendSpec(AppKey application, byte @Nullable [] value, ChangeHeaders headers) {
-        return writer.spec(application, value, headers);
+    public void require(Right right) {
+        user.require(right);
     }
 
     @Override
-    public RecordPosition sendTenant(String namespace, JsonNode document, ChangeHeaders headers) {
-        return writer.tenant(namespace, document, headers);
+    public Instant now() {
+        return clock.instant();
     }
 
     @Override
-    public RecordPosition sendOrder(OperatorOrder order) {
-        return writer.order(order);
+    public long write(ToLongFunction<UserChangeWriter> record) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw CommandRunner.cancelled();
+        }
+        if (!models.present().isCurrent(now())) {
+            throw RequestFailed.notAccepted(
+                    "Kafka does not answer the gateway, so nothing was changed. Try again later.");
+        }
+        turn.end();
+        try {
+            return record.applyAsLong(writer);
+        } catch (ApiError failed) {
+            String why = String.valueOf(failed.getMessage());
+            throw failed.status() == 504 ? RequestFailed.unknown(why) : RequestFailed.notAccepted(why);
+        }
     }
 
     @Override
-    public RecordPosition changeCluster(String name, UnaryOperator<ClusterRegistration> change) {
-        return writer.cluster(name, change);
-    }
-
-    @Override
-    public void settle(SentChange change) {
-        writer.settle(view -> change.verdict(view).outcome() != ChangeVerdict.Outcome.Waiting);
+    public void settle(Predicate<FederationView> shows) {
+        try {
+            var unused = models.present()
+                    .await(state -> Optional.of(true).filter(any -> shows.test(state.view())), SETTLE_TIME);
+        } catch (InterruptedException cancelled) {
+            throw CommandRunner.cancelled();
+        }
     }
 }

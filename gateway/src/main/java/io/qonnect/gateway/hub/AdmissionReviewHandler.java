@@ -8,6 +8,7 @@ import io.qonnect.admission.tenant.TenantOwnershipCheck;
 import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.gateway.hub.AdmissionReview.Verdict;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
@@ -18,6 +19,7 @@ import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.tenant.Tenant;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,17 +52,17 @@ public final class AdmissionReviewHandler {
 
     private final String owner;
     private final FederationModel model;
-    private final ApplicationChangeService changes;
+    private final GatewayFederation federation;
 
     /**
      * Creates a handler.
      *
      * @param owner the name under which the hub owns applications and tenants
      */
-    public AdmissionReviewHandler(String owner, FederationModel model, ApplicationChangeService changes) {
+    public AdmissionReviewHandler(String owner, GatewayFederation federation) {
         this.owner = owner;
-        this.model = model;
-        this.changes = changes;
+        this.model = federation.model();
+        this.federation = federation;
     }
 
     /** Returns the reply to an AdmissionReview of {@code admission.k8s.io/v1}. */
@@ -84,13 +86,15 @@ public final class AdmissionReviewHandler {
      * @param isCheck whether the request only asks what would happen, as for a pull request. Such a refusal then fails it
      */
     private Verdict application(HubResource resource, @Nullable HubResource old, boolean isCheck) {
+        ApplicationChangeService changes =
+                new ApplicationChangeService(federation.changeOfHub(headers(resource), Instant.now()));
         ReadResult<Application> read = resource.read();
         ReadResult<ApplicationChange> change =
                 read.then(application -> resource.change(application, headers(resource), changes));
         if (!change.isOk()) {
             return Verdict.of(false, change.problems());
         }
-        Verdict verdict = inFederation(resource, read.orElseThrow(), isCheck);
+        Verdict verdict = inFederation(changes, resource, read.orElseThrow(), isCheck);
         if (!change.orElseThrow().hadClearValues()) {
             return verdict;
         }
@@ -110,7 +114,8 @@ public final class AdmissionReviewHandler {
                 : verdict;
     }
 
-    private Verdict inFederation(HubResource resource, Application application, boolean isCheck) {
+    private Verdict inFederation(
+            ApplicationChangeService changes, HubResource resource, Application application, boolean isCheck) {
         ChangeRequest request = ChangeRequest.publishing(application, headers(resource));
         List<Problem> problems = changes.check(request).problems();
         if (problems.stream().anyMatch(problem -> problem.code().equals(ErrorCodes.OBJECT_OWNED))) {

@@ -2,9 +2,9 @@ package io.qonnect.gateway.hub;
 
 import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.client.change.SentChange;
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.gateway.api.GatewayFederation;
-import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
@@ -26,7 +26,8 @@ record HubContext(
             Set.of(PublicationState.PUBLISHED, TenantGate.REASON, "Accepted", "Placing", "Retiring", "Deleting");
 
     ApplicationChangeService changes() {
-        return new ApplicationChangeService(new GatewayFederation(model, writer), clock);
+        return new ApplicationChangeService(
+                new GatewayFederation(model, writer).changeOfHub(headers(), clock.instant()));
     }
 
     String owner() {

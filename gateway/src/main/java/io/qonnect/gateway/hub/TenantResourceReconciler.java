@@ -1,7 +1,12 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.tenant.TenantDocumentCodec;
-import io.qonnect.gateway.api.UserChangeWriter;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.operation.DeleteTenant;
+import io.qonnect.client.operation.SetTenant;
+import io.qonnect.client.operation.TenantOperation;
+import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.record.ChangeHeaders;
@@ -106,9 +111,11 @@ public final class TenantResourceReconciler {
         TenantPublicationState state = TenantPublicationState.of(resource, owner, model, now);
         Publication sent = resource.status().published();
         if (state.mustSend()) {
-            long offset = writer.tenant(
-                    resource.name(),
-                    TenantDocumentCodec.of(TenantResourceReader.read(resource).orElseThrow()),
+            long offset = send(
+                    new SetTenant(
+                            resource.name(),
+                            TenantDocumentCodec.of(
+                                    TenantResourceReader.read(resource).orElseThrow())),
                     ChangeHeaders.by(resource.onlyTakesOver() ? owner : author.of(resource))
                             .ownedBy(owner)
                             .takingOver(resource.asksToTakeOver()));
@@ -117,6 +124,12 @@ public final class TenantResourceReconciler {
         }
         report(resource, state, sent);
         return state.health().kind() == ResourceHealth.Kind.Reconciling ? RECHECK : Optional.empty();
+    }
+
+    /** Sends an operation without predicting Intake's verdict, because the status reports the real one. */
+    private long send(TenantOperation operation, ChangeHeaders headers) {
+        ChangeContext context = new GatewayFederation(model, writer).changeOfHub(headers, clock.instant());
+        return operation.send(context, operation.document()).offset();
     }
 
     private Optional<Duration> delete(HubResource resource) throws IOException {
@@ -195,16 +208,12 @@ public final class TenantResourceReconciler {
             return;
         }
         if (keepsLimits) {
-            writer.tenant(
-                    name,
-                    TenantDocumentCodec.of(tenant),
+            send(
+                    new SetTenant(name, TenantDocumentCodec.of(tenant)),
                     ChangeHeaders.by(owner).takingOver(true));
             LOG.warn("A tenant has no resource any more, and its limits stay without an owner. tenant={}", name);
         } else {
-            writer.tenant(
-                    name,
-                    TenantDocumentCodec.deletion(name),
-                    ChangeHeaders.by(owner).ownedBy(owner));
+            send(new DeleteTenant(name), ChangeHeaders.by(owner).ownedBy(owner));
         }
         endings.put(name, new Ending(tenant.generation(), now));
     }

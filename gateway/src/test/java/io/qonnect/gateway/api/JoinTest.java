@@ -2,7 +2,7 @@ package io.qonnect.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.TestLimits;
@@ -115,7 +115,7 @@ class JoinTest {
         InvitationToken token = invite(CLUSTER);
         join(token).is(202);
         answer();
-        ClusterRegistration member = gateway.read(state -> RegistrationWriter.of(state.view(), CLUSTER));
+        ClusterRegistration member = gateway.read(state -> ClusterRegistrationEditor.find(state.view(), CLUSTER));
         gateway.add(Topics.CLUSTERS, CLUSTER, revoked ? member.asRevoked() : member.asForgotten());
         join(token).is(403);
     }

@@ -56,6 +56,14 @@ class RevokingTest {
     }
 
     @Test
+    void previewsNothingForARemovedCluster() {
+        gateway.add(
+                Topics.CLUSTERS, CLUSTER, Map.of("name", CLUSTER, "tier", "fog", "revoked", true, "forgotten", true));
+
+        admin.send("POST", PATH + "/revoke?dryRun=true", "").is(404);
+    }
+
+    @Test
     void listsNoSecretOfAnotherNamespace() {
         for (SentSecret sent : List.of(
                 new SentSecret(CLUSTER, AppKey.parse(RecordedGateway.OWN), "Secret/own"),

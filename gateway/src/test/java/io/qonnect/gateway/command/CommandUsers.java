@@ -7,12 +7,12 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.cli.console.Terminal;
 import io.qonnect.cli.served.CommandRequest;
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.access.User;
-import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
@@ -103,20 +103,31 @@ final class CommandUsers implements UserChangeWriter {
     }
 
     @Override
-    public long cluster(String name, UnaryOperator<ClusterRegistration> change, String author) {
-        ClusterRegistration changed = change.apply(gateway.read(state -> RegistrationWriter.of(state.view(), name)));
+    public long cluster(String name, UnaryOperator<ClusterRegistration> change, @Nullable String author) {
+        ClusterRegistration changed =
+                change.apply(gateway.read(state -> ClusterRegistrationEditor.find(state.view(), name)));
         gateway.add(Topics.CLUSTERS, name, changed);
         return collect(name, Json.bytes(changed), ChangeHeaders.by(author));
     }
 
     @Override
-    public long order(OperatorOrder order, String author) {
+    public long order(OperatorOrder order, @Nullable String author) {
         return collect(String.valueOf(order.application()), Json.bytes(order), ChangeHeaders.by(author));
     }
 
     @Override
     public long event(Event event) {
         throw new AssertionError("no command writes an event");
+    }
+
+    @Override
+    public long registration(String name, byte @Nullable [] value) {
+        throw new AssertionError("a gateway joins and removes no cluster");
+    }
+
+    @Override
+    public long reading(String source, byte[] value) {
+        throw new AssertionError("a gateway publishes no reading");
     }
 
     @Override

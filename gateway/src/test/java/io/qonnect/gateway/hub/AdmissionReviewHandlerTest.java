@@ -3,21 +3,17 @@ package io.qonnect.gateway.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
-import java.time.Clock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AdmissionReviewHandlerTest {
     private final InMemoryHub hub = new InMemoryHub();
-    private final AdmissionReviewHandler handler = new AdmissionReviewHandler(
-            "hub/main",
-            hub.model,
-            new ApplicationChangeService(new GatewayFederation(hub.model, hub), Clock.systemUTC()));
+    private final AdmissionReviewHandler handler =
+            new AdmissionReviewHandler("hub/main", new GatewayFederation(hub.model, hub));
 
     private static String configMap(String name) {
         return "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"" + name + "\"}}";

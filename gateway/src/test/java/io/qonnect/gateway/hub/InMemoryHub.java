@@ -12,8 +12,8 @@ import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.change.HeldDeletions;
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.client.view.TopicRecord;
-import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -332,13 +332,23 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
     }
 
     @Override
-    public long cluster(String name, UnaryOperator<ClusterRegistration> change, String author) {
+    public long cluster(String name, UnaryOperator<ClusterRegistration> change, @Nullable String author) {
         throw new AssertionError("a hub changes no cluster");
     }
 
     @Override
-    public long order(OperatorOrder order, String author) {
+    public long order(OperatorOrder order, @Nullable String author) {
         return put(Topics.ORDERS, "", order);
+    }
+
+    @Override
+    public long registration(String name, byte @Nullable [] value) {
+        throw new AssertionError("a gateway joins and removes no cluster");
+    }
+
+    @Override
+    public long reading(String source, byte[] value) {
+        throw new AssertionError("a gateway publishes no reading");
     }
 
     @Override

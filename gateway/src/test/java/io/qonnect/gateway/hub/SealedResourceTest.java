@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.change.ApplicationChangeService;
 import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.problem.ErrorCodes;
@@ -14,7 +13,6 @@ import io.qonnect.kb.seal.SealException;
 import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
-import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -224,10 +222,7 @@ class SealedResourceTest {
     }
 
     private JsonNode review(String secret) throws IOException {
-        AdmissionReviewHandler handler = new AdmissionReviewHandler(
-                "hub/main",
-                hub.model,
-                new ApplicationChangeService(new GatewayFederation(hub.model, hub), Clock.systemUTC()));
+        AdmissionReviewHandler handler = new AdmissionReviewHandler("hub/main", new GatewayFederation(hub.model, hub));
         String request =
                 "{request: {uid: a, kind: {kind: Application}, object: {metadata: {namespace: shop, name: web}, spec: {components: [{name: web, manifests: [%s]}]}}}}";
         return Json.mapper()

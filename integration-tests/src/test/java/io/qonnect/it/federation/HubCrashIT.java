@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.gateway.api.UserChangeWriter;
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.ChangeAuthor;
 import io.qonnect.gateway.hub.HubApi;
@@ -222,13 +222,23 @@ class HubCrashIT {
         }
 
         @Override
-        public long cluster(String name, UnaryOperator<ClusterRegistration> change, String author) {
+        public long cluster(String name, UnaryOperator<ClusterRegistration> change, @Nullable String author) {
             throw new AssertionError("a hub changes no cluster");
         }
 
         @Override
-        public long order(io.qonnect.kb.order.OperatorOrder order, String author) {
+        public long order(io.qonnect.kb.order.OperatorOrder order, @Nullable String author) {
             throw new AssertionError("a hub gives no order");
+        }
+
+        @Override
+        public long registration(String name, byte @Nullable [] value) {
+            throw new AssertionError("a gateway joins and removes no cluster");
+        }
+
+        @Override
+        public long reading(String source, byte[] value) {
+            throw new AssertionError("a gateway publishes no reading");
         }
 
         @Override

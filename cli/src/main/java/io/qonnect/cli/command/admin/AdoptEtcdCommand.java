@@ -7,6 +7,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.connections.etcd.LeaderElectionKeys;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -40,8 +41,7 @@ public final class AdoptEtcdCommand extends BaseCommand {
     @Override
     public Integer call() {
         String endpoint = endpoint();
-        FederationView view =
-                connection.view(ConnectionOptions.ViewTopic.Decisions, ConnectionOptions.ViewTopic.Reports);
+        FederationView view = connection.view(ViewTopic.Decisions, ViewTopic.Reports);
         String inLog = view.decisionState()
                 .systemId()
                 .orElseThrow(() -> RequestFailed.notAccepted(

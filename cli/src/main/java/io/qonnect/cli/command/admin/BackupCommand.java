@@ -11,6 +11,7 @@ import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.keys.KeyUsage;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
 import java.util.List;
@@ -30,8 +31,7 @@ public final class BackupCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        FederationView view =
-                connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
+        FederationView view = connection.view(ViewTopic.Clusters, ViewTopic.Applications);
         if (view.unreadable() > 0) {
             throw RequestFailed.notAccepted(
                     DisplayFormatter.count(view.unreadable(), "record")
@@ -60,9 +60,7 @@ public final class BackupCommand extends BaseCommand {
     private Map<AppKey, UnfinishedRollout> unfinishedRollouts(FederationView view) {
         // the decisions come first, because the lead writes a baseline after the decision that names it
         FederationView decided = new FederationView();
-        connection
-                .followPresent(decided, List.of(ConnectionOptions.ViewTopic.Decisions))
-                .close();
+        connection.followPresent(decided, List.of(ViewTopic.Decisions)).close();
         UnfinishedRolloutCollector collector = new UnfinishedRolloutCollector();
         try (TopicFollower follower =
                 new TopicFollower(connection.kafka(), Topics.BASELINES::equals, collector::accept)) {

@@ -18,6 +18,7 @@ import io.qonnect.client.kafka.RequiredTopicCreator;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.name.AppKey;
@@ -104,8 +105,7 @@ public final class RestoreCommand extends BaseCommand {
         List<AppKey> named = apps.stream().map(ArgumentParser::app).toList();
         Backup backup = Backup.parse(read());
         List<String> awaited = awaited(backup);
-        FederationView known =
-                connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
+        FederationView known = connection.view(ViewTopic.Clusters, ViewTopic.Applications);
         RestorePlan plan = RestorePlan.of(backup, known.wishes(), known.tenants(), named);
         RestoreKeyCheck requiredKeys = new RestoreKeyCheck(
                 backup, skipMissingKeys ? List.of() : plan.published().keySet());

@@ -1,24 +1,22 @@
 package io.qonnect.cli.command.admin;
 
-import io.qonnect.cli.access.RecordPosition;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.HeldDeletions;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.RecordPosition;
+import io.qonnect.client.operation.ResumeApplication;
+import io.qonnect.client.operation.ResumeDeletions;
+import io.qonnect.client.operation.ResumeFailovers;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PlacementBlockers;
-import io.qonnect.client.view.PublishWarnings;
-import io.qonnect.kb.decision.Decision;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
-import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.problem.SafeText;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,19 +93,13 @@ public final class ResumeCommand extends BaseCommand {
             throw RequestFailed.usage(
                     "--namespace is " + SafeText.quoted(namespace) + "; it must be the name of a namespace.");
         }
-        Optional<FederationView> view = dryRun
-                ? Optional.of(
-                        connection.view(ConnectionOptions.ViewTopic.Applications, ConnectionOptions.ViewTopic.Events))
-                : connection.viewIfAllowed(
-                        ConnectionOptions.ViewTopic.Applications, ConnectionOptions.ViewTopic.Events);
-        view.ifPresent(this::listDeletions);
+        ResumeDeletions resume = new ResumeDeletions(namespace);
         if (dryRun) {
+            resume.warnings(connection.view(ViewTopic.Applications, ViewTopic.Events))
+                    .forEach(this::printInDryRun);
             return ExitCode.OK;
         }
-        OperatorOrder.Kind kind =
-                namespace == null ? OperatorOrder.Kind.ResumeDeletions : OperatorOrder.Kind.ResumeNamespaceDeletions;
-        RecordPosition at =
-                connection.federation().sendOrder(new OperatorOrder(kind, null, null, Instant.now(), namespace));
+        RecordPosition at = connection.run(resume);
         console()
                 .data("The resources " + (namespace == null ? "" : "of " + namespace + " ")
                         + "that are marked for deletion now are deleted with their applications: "
@@ -116,54 +108,26 @@ public final class ResumeCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    /** Prints the held deletions, each with the data that it destroys. Only a dry run has them as its output. */
-    private void listDeletions(FederationView view) {
-        List<AppKey> held = HeldDeletions.of(view).stream()
-                .filter(key -> namespace == null || key.namespace().equals(namespace))
-                .toList();
-        if (held.isEmpty()) {
-            console()
-                    .message("No hub has reported a held deletion"
-                            + (namespace == null ? "." : " in " + namespace + "."));
-        }
-        for (AppKey key : held) {
-            if (dryRun) {
-                console().data(key.toString());
-            } else {
-                console().message("To be deleted: " + key);
-            }
-            PublishWarnings.ofDeletion(key, view.wishes()).forEach(console()::message);
+    /** Prints a warning, or only its application if that is to be deleted. Those names are the output of a dry run. */
+    private void printInDryRun(Warning warning) {
+        if (warning.code() == WarningCode.DELETION_RESUMED) {
+            warning.values().forEach(console()::data);
+        } else {
+            console().message(warning);
         }
     }
 
     private int federation() {
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.Events);
-        String stop = PlacementBlockers.massFailure(view)
-                .orElseThrow(
-                        () -> RequestFailed.notAccepted("No mass-failure stop holds: there is nothing to resume."));
-        console().message("The stop to end: " + stop);
-        RecordPosition at = connection
-                .federation()
-                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, null, null, Instant.now(), null));
-        console().data("resume is ordered: " + at);
+        console().data("resume is ordered: " + connection.run(new ResumeFailovers()));
         console().suggestNext("events");
         return ExitCode.OK;
     }
 
     private int application(ApplicationName typed) {
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.Decisions);
-        AppKey key = typed.toChange(view).application();
+        ChangeContext context = connection.change();
+        AppKey key = typed.toChange(context.view(ViewTopic.Decisions)).application();
         String shown = DisplayFormatter.app(key);
-        Decision decision = view.decisionState().decision(key).orElseThrow(() -> ApplicationName.notFound(view, key));
-        List<String> failed = PlacementBlockers.failureMessages(decision);
-        if (failed.isEmpty()) {
-            throw RequestFailed.notAccepted("Nothing of " + shown + " has failed: there is nothing to resume.");
-        }
-        failed.forEach(l -> console().message("To be tried again: " + l));
-        RecordPosition at = connection
-                .federation()
-                .sendOrder(new OperatorOrder(OperatorOrder.Kind.Resume, key, decision.stamp(), Instant.now(), null));
-        console().data(shown + " is to be tried again: " + at);
+        console().data(shown + " is to be tried again: " + new ResumeApplication(key).run(context, console()::message));
         console().suggestNext("get components " + shown + " -w");
         return ExitCode.OK;
     }

@@ -6,9 +6,11 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.SetTenant;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.problem.SafeText;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.tenant.Allowance;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.ArrayList;
@@ -109,9 +111,8 @@ public final class SetTenantCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        FederationView view =
-                connection.view(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Applications);
-        ObjectNode document = TenantDocumentCodec.of(TenantLimitPredictor.tenant(view, namespace)
+        ChangeContext context = connection.change(ChangeHeaders.NONE.takingOver(takeOver));
+        ObjectNode document = TenantDocumentCodec.of(TenantLimitPredictor.tenant(context.applications(), namespace)
                 .orElse(Tenant.builder(namespace, 0).build()));
         ObjectNode limits = document.withObjectProperty("spec");
         setList(limits, "clusters", clusters);
@@ -133,7 +134,8 @@ public final class SetTenantCommand extends BaseCommand {
             }
             setList(limits.withObjectProperty("allow"), listAndNames[0].strip(), listAndNames[1]);
         }
-        new TenantPublisher(connection, console(), takeOver).set(view, namespace, document);
+        new TenantPublisher(connection, console(), context).run(new SetTenant(namespace, document));
+        console().data("The limits of " + namespace + " hold for what is published from now on.");
         console().suggestNext("get tenants");
         return ExitCode.OK;
     }

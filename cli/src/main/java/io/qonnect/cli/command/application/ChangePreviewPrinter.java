@@ -1,22 +1,17 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.admission.change.AdmissionResult;
-import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.Console;
+import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.change.ApplicationChangeService;
-import io.qonnect.client.change.ChangeWarnings;
+import io.qonnect.client.change.ChangeContext;
 import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.dryrun.ServerDryRun;
-import io.qonnect.client.reason.Warning;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.IgnoredInput;
-import io.qonnect.client.view.UnroutedCallDetector;
+import io.qonnect.client.operation.ApplicationOperation;
+import io.qonnect.client.operation.VersionPreview;
+import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.DryRunResult;
+import io.qonnect.client.view.QualifiedNames;
 import io.qonnect.client.whatif.ConsumptionEstimator;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 
 /** Prints what a version of an application would do, before it is published. */
 final class ChangePreviewPrinter {
@@ -27,29 +22,26 @@ final class ChangePreviewPrinter {
      * if Intake would refuse the version.
      */
     static void show(
-            ConnectionOptions connection, Console console, PublishCommand.Output output, ApplicationChange change) {
-        FederationView view = DryRunExecutor.view(connection);
-        CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
-        ApplicationChangeService service = changes.service();
-        AdmissionResult admitted = CommandLineChanges.require(service.checkAsOwner(
-                changes.keepGeneratedValues(change, console).request()));
-        ServerDryRun.Result answer = service.preview(admitted);
-        DryRunExecutor.show(console, output, answer.outlook());
+            ChangeContext context, Console console, PublishCommand.Output output, ApplicationOperation operation) {
+        VersionPreview preview = VersionPreview.of(context, operation.predict(context));
+        showPlaces(console, output, preview.outlook());
         if (output == PublishCommand.Output.text) {
+            DryRunSnapshot state = DryRunSnapshot.of(context.viewForDryRun());
             String sums = WhatIfAnswerFormatter.sums(ConsumptionEstimator.compare(
-                    DryRunSnapshot.of(view), admitted.wish(), answer.outlook().places(), Instant.now()));
+                    state, preview.wish(), preview.outlook().places(), Instant.now()));
             console.raw(sums.isEmpty() ? "" : "\n" + sums);
         }
-        ChangeWarnings.ofHandovers(admitted).forEach(console::message);
-        service.dataWarnings(admitted).forEach(console::message);
-        IgnoredInput.ofApplication(admitted.wish().wanted().orElseThrow(), view).forEach(console::message);
-        ChangeWarnings.ofSealedValues(admitted, view).ifPresent(console::message);
-        answer.replacements().forEach(console::message);
-        List<Warning> unlinked = view.visibility().showsAll()
-                ? answer.unlinked()
-                : UnroutedCallDetector.unlinkedInView(
-                        change.key(), admitted.wish().wanted().orElseThrow(), view);
-        unlinked.forEach(console::message);
-        answer.uncheckedKinds().ifPresent(console::message);
+        preview.warnings().forEach(console::message);
+        preview.replacements().forEach(console::message);
+        preview.unlinked().forEach(console::message);
+    }
+
+    static void showPlaces(Console console, PublishCommand.Output output, DryRunResult dryRun) {
+        switch (output) {
+            case json -> console.raw(DisplayFormatter.json(dryRun));
+            case yaml -> console.raw(DisplayFormatter.yaml(dryRun));
+            case name -> console.data(QualifiedNames.application(dryRun.application()));
+            case text -> console.page(DryRunFormatter.text(dryRun));
+        }
     }
 }

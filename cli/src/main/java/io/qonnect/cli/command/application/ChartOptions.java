@@ -6,6 +6,7 @@ import io.qonnect.cli.remote.GatewayQueries;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.publish.helm.HelmTargetCluster;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.problem.SafeText;
 import java.nio.file.Path;
@@ -124,7 +125,7 @@ final class ChartOptions {
             return GatewayQueries.chartTarget(gateway.get(), namespace, tiers, clusters);
         }
         return connection
-                .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Reports)
+                .viewIfAllowed(ViewTopic.Clusters, ViewTopic.Reports)
                 .map(view -> HelmTargetCluster.of(view, tiers, clusters))
                 .orElseGet(
                         () -> HelmTargetCluster.withoutMembers(List.of("This Kafka user may not read what the members"

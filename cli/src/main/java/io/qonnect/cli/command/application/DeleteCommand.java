@@ -2,20 +2,17 @@ package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.admin.TenantPublisher;
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.change.OrphanCheck;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.DeleteApplication;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ExpectedGeneration;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,7 +78,7 @@ public final class DeleteCommand extends BaseCommand {
     @Override
     public Integer call() {
         if (what.kind() == ResourceType.tenant) {
-            new TenantPublisher(connection, console(), takeOver.isWanted())
+            new TenantPublisher(connection, console(), connection.change(takeOver.headers()))
                     .delete(new ResourceType.Converter().requireNames(what, more));
             return ExitCode.OK;
         }
@@ -94,41 +91,10 @@ public final class DeleteCommand extends BaseCommand {
         if (expected != null && keys.size() > 1) {
             throw RequestFailed.usage("--if-generation goes with one application.");
         }
-        Optional<FederationView> view = connection.viewIfAllowed(
-                ConnectionOptions.ViewTopic.Applications,
-                ConnectionOptions.ViewTopic.Decisions,
-                ConnectionOptions.ViewTopic.Profiles);
-        view.ifPresentOrElse(known -> check(known, keys), this::checkWithoutReadAccess);
-        return new SpecPublisher(
-                        connection, console(), waiting, new CommandLineChanges(connection, view), output == Output.name)
+        ChangeContext context = connection.change(takeOver.headers().expecting(expected));
+        return new SpecPublisher(connection, console(), waiting, context, output == Output.name)
                 .delete(keys.stream()
-                        .map(key -> ApplicationChange.deleting(
-                                key, orphan, takeOver.headers().expecting(expected)))
+                        .map(key -> new DeleteApplication(key, orphan))
                         .toList());
-    }
-
-    private void checkWithoutReadAccess() {
-        if (orphan) {
-            throw RequestFailed.notAccepted(
-                    "--orphan needs a Kafka user that may read, to check that the lead knows of it. Nothing was deleted.");
-        }
-        console().message("This Kafka user may not read, so nothing is known of what is deleted.");
-    }
-
-    /** Refuses unknown applications, and an {@code --orphan} that would have no effect. Intake only ignores these. */
-    private void check(FederationView view, List<AppKey> keys) {
-        List<String> missing = keys.stream()
-                .filter(key -> view.decisionState().decision(key).isEmpty()
-                        && connection.newest(view, key).spec().isEmpty())
-                .flatMap(key -> ApplicationName.notFound(view, key).sentences().stream())
-                .toList();
-        if (!missing.isEmpty()) {
-            throw RequestFailed.notAccepted(missing);
-        }
-        if (orphan) {
-            keys.forEach(key -> OrphanCheck.refusal(view, key).ifPresent(why -> {
-                throw RequestFailed.notAccepted(why);
-            }));
-        }
     }
 }

@@ -8,8 +8,11 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.remote.GatewayClient;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.change.ChangeWarnings;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.ChangeRefusal;
+import io.qonnect.client.operation.CheckedChange;
+import io.qonnect.client.operation.Plan;
+import io.qonnect.client.operation.PublishApplication;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.versions.VersionHistory;
@@ -18,7 +21,6 @@ import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.ChangeHeaders;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -130,21 +132,17 @@ public final class DiffCommand extends BaseCommand {
             throw RequestFailed.usage(
                     "The file is of the application " + key + ", but another name or namespace is given.");
         }
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
-        CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
-        ChangeRequest request = changes.keepGeneratedValues(
-                        ApplicationChange.publishing(file.application(), file.bytes(), ChangeHeaders.NONE), console())
-                .request();
-        AdmissionResult result = changes.service().checkAsOwner(request);
+        ChangeContext context = connection.change();
+        Plan<CheckedChange> predicted = new PublishApplication(file.application(), file.bytes()).predict(context);
+        ChangeRequest request = predicted.change().change().request();
+        AdmissionResult result = predicted.change().admitted();
         // the difference is shown anyway, since it is what explains most refusals
         if (result.isRefused()) {
             console().message("Publishing this would be refused:");
-            CommandLineChanges.refusal(key, result.problems()).sentences().forEach(console()::message);
-        } else {
-            ChangeWarnings.ofHandovers(result).forEach(console()::message);
+            ChangeRefusal.of(key, result.problems()).sentences().forEach(console()::message);
         }
-        ChangeWarnings.ofSealedValues(result, view).ifPresent(console()::message);
-        return ofFile(view, new Application(key, Objects.requireNonNull(request.spec())));
+        predicted.warnings().forEach(console()::message);
+        return ofFile(context.applications(), new Application(key, Objects.requireNonNull(request.spec())));
     }
 
     /** Compares a published version with the file as it would be stored, restricted to the clusters of its tenant. */

@@ -3,6 +3,7 @@ package io.qonnect.cli.command.application;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.remote.GatewayClient;
 import io.qonnect.cli.remote.GatewayQueries;
+import io.qonnect.client.change.ChangeRefusal;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.seal.DocumentSealer;
 import io.qonnect.kb.name.AppKey;
@@ -52,8 +53,7 @@ final class DocumentForwarder {
                         status -> DocumentSealer.seal(document, key.namespace(), status.publicKey()))
                 .orElse(ReadResult.ok(document));
         return new String(
-                sealed.value().orElseThrow(() -> CommandLineChanges.refusal(key, sealed.problems())),
-                StandardCharsets.UTF_8);
+                sealed.value().orElseThrow(() -> ChangeRefusal.of(key, sealed.problems())), StandardCharsets.UTF_8);
     }
 
     /** Returns the arguments without the options that made the document. Those may hold a password, as {@code --set} does. */

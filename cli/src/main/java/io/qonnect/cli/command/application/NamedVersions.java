@@ -4,16 +4,13 @@ import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.versions.VersionHistory;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import java.util.function.BiFunction;
 
-/**
- * The kept versions of the application that a user has named.
- *
- * @param view has the accepted versions of all applications, and the tenants
- */
-record NamedVersions(AppKey key, ApplicationVersionCollector collector, FederationView view) {
+/** The kept versions of the application that a user has named. */
+record NamedVersions(AppKey key, ApplicationVersionCollector collector) {
     /**
      * Reads the versions. The topics are read a second time only if the name means another application than it spells.
      *
@@ -26,14 +23,14 @@ record NamedVersions(AppKey key, ApplicationVersionCollector collector, Federati
         FederationView view = new FederationView();
         ApplicationVersionCollector collector = connection.versionsIfAny(name.asWritten(), view);
         if (!collector.of(name.asWritten()).isEmpty()) {
-            return new NamedVersions(name.asWritten(), collector, view);
+            return new NamedVersions(name.asWritten(), collector);
         }
         AppKey key = resolve.apply(name, view).application();
-        if (!ApplicationName.isKnown(view, key)) {
-            throw ApplicationName.notFound(view, key);
+        if (!ApplicationLookup.isKnown(view, key)) {
+            throw ApplicationLookup.notFound(view, key);
         }
-        FederationView again = new FederationView();
-        return new NamedVersions(key, connection.versions(key, again), again);
+
+        return new NamedVersions(key, connection.versions(key, new FederationView()));
     }
 
     VersionHistory history() {

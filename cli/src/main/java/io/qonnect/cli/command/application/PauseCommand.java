@@ -3,7 +3,6 @@ package io.qonnect.cli.command.application;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.order.OperatorOrder;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -17,7 +16,7 @@ import picocli.CommandLine.Command;
 public final class PauseCommand extends PauseOrderCommand {
     @Override
     public Integer call() {
-        AppKey paused = order(OperatorOrder.Kind.Pause);
+        AppKey paused = setPaused(true);
         console().suggestNext("unpause " + DisplayFormatter.app(paused));
         return ExitCode.OK;
     }

@@ -7,14 +7,13 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.PauseApplication;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.PauseProgress;
-import io.qonnect.kb.decision.Decision;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.order.OperatorOrder;
 import java.time.Duration;
-import java.time.Instant;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,18 +40,15 @@ abstract class PauseOrderCommand extends BaseCommand {
      * Sends the order unless the application is in that state already, and returns the application once the order is in
      * effect.
      */
-    final AppKey order(OperatorOrder.Kind kind) {
+    final AppKey setPaused(boolean paused) {
         Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
         ApplicationName typed = namespace.parse(name);
-        FederationView decided = connection.view(ConnectionOptions.ViewTopic.Decisions);
-        AppKey key = typed.toChange(decided).application();
-        boolean paused = kind == OperatorOrder.Kind.Pause;
-        Decision decision = decided.decisionState()
-                .decision(key)
-                .filter(found -> !found.deleted())
-                .orElseThrow(() -> ApplicationName.notFound(decided, key));
-        if ((decision.pause() != null) != paused) {
-            connection.federation().sendOrder(new OperatorOrder(kind, key, decision.stamp(), Instant.now(), null));
+        ChangeContext context = connection.change();
+        AppKey key = typed.toChange(context.view(ViewTopic.Decisions)).application();
+        PauseApplication pause = new PauseApplication(key, paused);
+        var plan = pause.prepare(context);
+        if (!pause.isInEffect(context)) {
+            pause.send(context, plan.change());
         }
         OperationProgress end =
                 ProgressWaiter.until(connection, console(), limit, view -> PauseProgress.of(view, key, paused));

@@ -7,24 +7,16 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.cli.remote.GatewayClient;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.change.ApplicationChangeService;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.PublishApplication;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
-import io.qonnect.client.publish.generated.GeneratedValueNotes;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.DataWarnings;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.FormatConversion;
-import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.ExpectedGeneration;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -108,41 +100,24 @@ public final class PublishCommand extends BaseCommand {
             }
             return exitCode;
         }
-        PublishWarnings.ofDocument(published.application().spec()).forEach(console()::message);
+        PublishApplication publish = new PublishApplication(published.application(), published.bytes());
         FormatConversion converted = published.application().spec().converted();
         if (converted != null) {
             PlacementExplanationFormatter.lines(converted).forEach(console()::message);
         }
         if (dryRun == DryRun.client) {
-            List<Problem> problems = ApplicationChangeService.problemsWithoutFederation(published.application());
-            if (!problems.isEmpty()) {
-                throw CommandLineChanges.refusal(published.application().key(), problems);
-            }
-            UnroutedCallDetector.unlinked(
-                            published.application().key(),
-                            published.application().spec(),
-                            Map.of())
-                    .forEach(console()::message);
-            DataWarnings.ofVersion(published.application().wish(0), List.of(), List.of(), new FederationView())
-                    .forEach(console()::message);
-            GeneratedValueNotes.withoutFederation(published.document()).forEach(console()::message);
+            publish.checkWithoutFederation().forEach(console()::message);
             show(published.withExplicitNamespace());
             return ExitCode.OK;
         }
-        ApplicationChange change = ApplicationChange.publishing(
-                published.application(), published.bytes(), takeOver.headers().expecting(expected));
+        ChangeContext context = connection.change(takeOver.headers().expecting(expected));
         if (dryRun == DryRun.server) {
-            ChangePreviewPrinter.show(connection, console(), output, change);
+            ChangePreviewPrinter.show(context, console(), output, publish);
             sayNotPublished("Nothing was published.");
             return ExitCode.OK;
         }
-        Optional<FederationView> view = applicationsAndClusters();
-        if (view.isEmpty()) {
-            console().message("This Kafka user may not read, so nothing is known of what this version deletes.");
-        }
-        CommandLineChanges changes = new CommandLineChanges(connection, view);
-        return new SpecPublisher(connection, console(), waiting, changes, output == Output.name)
-                .publish(changes.keepGeneratedValues(change, console()));
+        return new SpecPublisher(connection, console(), waiting, context, output == Output.name)
+                .publish(publish, publish.prepare(context));
     }
 
     private void sayNotPublished(String sentence) {
@@ -178,15 +153,5 @@ public final class PublishCommand extends BaseCommand {
                                 + published.bytes().length + " bytes");
         }
         sayNotPublished("Not published: it would go to " + Topics.SPECS + " under the key " + key + ".");
-    }
-
-    /** Reads what the warnings about a version need, as far as the Kafka user may. */
-    private Optional<FederationView> applicationsAndClusters() {
-        return connection
-                .viewIfAllowed(
-                        ConnectionOptions.ViewTopic.Applications,
-                        ConnectionOptions.ViewTopic.Clusters,
-                        ConnectionOptions.ViewTopic.Profiles)
-                .or(() -> connection.viewIfAllowed(ConnectionOptions.ViewTopic.Applications));
     }
 }

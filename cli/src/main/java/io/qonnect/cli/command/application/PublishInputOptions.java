@@ -10,6 +10,8 @@ import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.change.ChangeRefusal;
+import io.qonnect.client.operation.SetQos;
 import io.qonnect.client.publish.ApplicationFileReader;
 import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.publish.ClassifiedInputPath;
@@ -206,7 +208,7 @@ final class PublishInputOptions {
 
         console.message("Refused; nothing was published. " + read.problems().size() + " to correct:");
         // A suggested command stays the last line, where scripts and users look for it.
-        List<String> sentences = new ArrayList<>(CommandLineChanges.withCode(
+        List<String> sentences = new ArrayList<>(ChangeRefusal.withCode(
                 InputProblemFormatter.sentences(read.problems()),
                 read.problems().get(0).code()));
         if (InputProblemFormatter.isPlainManifests(read.problems())) {
@@ -231,11 +233,7 @@ final class PublishInputOptions {
         ReadResult<PreparedApplication> read = ApplicationReader.read(parsed)
                 .then(application -> inNamespace(new PreparedApplication(
                         application, parsed.document().orElseThrow().value(), List.of())));
-        PreparedApplication prepared = read.value()
-                .orElseThrow(() -> RequestFailed.refused(CommandLineChanges.withCode(
-                        read.sentences(), read.problems().get(0).code())));
-        call.federation().requirePreview(prepared.application());
-        return prepared;
+        return ChangeRefusal.require(read);
     }
 
     /** Whether an option has done its work once the document is made. The namespace also applies to other arguments. */
@@ -298,7 +296,7 @@ final class PublishInputOptions {
                 : ownName(sources)
                         .map(namespace::app)
                         .orElseThrow(() -> RequestFailed.usage(missingNameHint(sources, console)));
-        Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQosCommand.weights(weights);
+        Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQos.parseWeights(weights);
         HelmTargetCluster target = chart.target(hasChart ? connection : null, key.namespace(), tiers, clusters);
         for (ClassifiedInputPath source : sources) {
             if (source.path().equals(STANDARD_INPUT)) {

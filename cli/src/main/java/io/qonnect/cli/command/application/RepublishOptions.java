@@ -4,9 +4,8 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.view.FederationView;
-import java.util.Optional;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.ApplicationOperation;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -62,18 +61,22 @@ final class RepublishOptions {
         output.check(isDryRun());
     }
 
-    SpecPublisher publisher(ConnectionOptions connection, Console console, CommandLineChanges changes) {
-        return new SpecPublisher(connection, console, waiting, changes, output == PublishCommand.Output.name);
+    ChangeContext change(ConnectionOptions connection) {
+        return connection.change(takeOver.headers());
+    }
+
+    SpecPublisher publisher(ConnectionOptions connection, Console console, ChangeContext context) {
+        return new SpecPublisher(connection, console, waiting, context, output == PublishCommand.Output.name);
     }
 
     /** Publishes a change, or shows its dry run, and returns the exit code. */
-    int publishOrPreview(ConnectionOptions connection, Console console, FederationView view, ApplicationChange change) {
+    int publishOrPreview(
+            ConnectionOptions connection, Console console, ChangeContext context, ApplicationOperation operation) {
         if (isDryRun()) {
-            ChangePreviewPrinter.show(connection, console, output, change);
+            ChangePreviewPrinter.show(context, console, output, operation);
             console.message("Nothing was published. To publish it, leave out --dry-run.");
             return ExitCode.OK;
         }
-        return publisher(connection, console, new CommandLineChanges(connection, Optional.of(view)))
-                .publish(change);
+        return publisher(connection, console, context).publish(operation, operation.prepare(context));
     }
 }

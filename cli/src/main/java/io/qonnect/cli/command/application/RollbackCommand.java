@@ -1,21 +1,21 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.versions.ApplicationVersionCollector;
-import io.qonnect.client.versions.Rollback;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.CheckedChange;
+import io.qonnect.client.operation.Plan;
+import io.qonnect.client.operation.Rollback;
 import io.qonnect.client.versions.SpecDiffGenerator;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,38 +59,27 @@ public class RollbackCommand extends BaseCommand {
         options.check();
         NamedVersions named = NamedVersions.read(connection, namespace.parse(name), ApplicationName::toChange);
         AppKey key = named.key();
-        FederationView view = named.view();
-        ApplicationVersionCollector collector = named.collector();
-        Rollback rollback = Rollback.of(collector, view, key, generation);
-        CommandLineChanges changes = new CommandLineChanges(connection, Optional.of(view));
-        changes.requireGeneration(key, rollback.expected());
-        ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
-                key, rollback.content(), options.takeOver.headers().expecting(rollback.expected())));
+        ChangeContext context = options.change(connection);
+        FederationView view = context.applications();
+        Rollback rollback = Rollback.of(named.collector(), view, key, generation);
+        long to = rollback.to().generation();
         if (options.isDryRun()) {
             if (options.output == PublishCommand.Output.text) {
-                SpecDiffGenerator.Side from = named.history().side(rollback.from());
-                String diff = diff(
-                        view,
-                        from,
-                        rollback.to().generation(),
-                        new Application(
-                                key, Objects.requireNonNull(change.request().spec())));
+                ApplicationSpec earlier = Objects.requireNonNull(
+                        rollback.change(context).request().spec());
+                String diff = diff(view, named.history().side(rollback.from()), to, new Application(key, earlier));
                 console().raw(diff.isEmpty() ? "" : diff + "\n");
             }
-            ChangePreviewPrinter.show(connection, console(), options.output, change);
+            ChangePreviewPrinter.show(context, console(), options.output, rollback);
             console().message("Nothing was published. To go back, leave out --dry-run.");
             return ExitCode.OK;
         }
-        AdmissionResult admitted = changes.require(change);
-        console()
-                .message(
-                        admitted.noEffect() != null
-                                ? "The content of generation " + rollback.to().generation()
-                                        + " is in force already, so nothing changes."
-                                : "Going back from generation "
-                                        + rollback.from().generation() + " to the content of generation "
-                                        + rollback.to().generation() + ".");
-        return options.publisher(connection, console(), changes).publish(change, admitted);
+        Plan<CheckedChange> plan = rollback.prepare(context);
+        if (plan.change().admitted().noEffect() == null) {
+            long from = rollback.from().generation();
+            console().message("Going back from generation " + from + " to the content of generation " + to + ".");
+        }
+        return options.publisher(connection, console(), context).publish(rollback, plan);
     }
 
     /** Compares the current version with an earlier one, restricted to the clusters that its tenant has now. */

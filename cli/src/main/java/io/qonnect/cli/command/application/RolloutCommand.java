@@ -9,15 +9,16 @@ import io.qonnect.cli.command.options.RefusedVersionReader;
 import io.qonnect.cli.command.options.WaitLimit;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ChangeContext;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.DataMoveActivity;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.RefusedVersion;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -86,16 +87,12 @@ public final class RolloutCommand extends BaseCommand {
                     timeout,
                     DEFAULT_TIMEOUT,
                     now -> DataMoveActivity.ofApplication(now, typed.toRead(now).application()));
-            FederationView view = connection.view(
-                    ConnectionOptions.ViewTopic.Applications,
-                    ConnectionOptions.ViewTopic.Decisions,
-                    ConnectionOptions.ViewTopic.Profiles,
-                    ConnectionOptions.ViewTopic.Reports);
+            ChangeContext context = connection.change();
+            FederationView view =
+                    context.view(ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Profiles, ViewTopic.Reports);
             AppKey key = typed.toRead(view).application();
             // a version that was published a moment ago may still wait for Intake
-            Wish newest = Optional.ofNullable(connection.newest(view, key).wish())
-                    .filter(wish -> !wish.deleted())
-                    .orElseThrow(() -> ApplicationName.notFound(view, key));
+            Wish newest = context.newest(key);
             RefusedVersionReader.readEventsIfNeeded(connection, view);
             requireNotRefused(view, newest);
             Function<FederationView, OperationProgress> progress =

@@ -1,16 +1,11 @@
 package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.publish.NewestSpecFinder;
-import io.qonnect.client.publish.StoredSpecReader;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.whatif.PlacementChange;
-import io.qonnect.kb.application.Wish;
+import io.qonnect.client.operation.SetPlacement;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,13 +69,7 @@ public final class SetPlacementCommand extends BaseCommand {
         }
         AppKey key = namespace.app(name);
         PlacementChange placement = new PlacementChange(key.toString(), components, tiers, noAffinity, noConstraint);
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
-        NewestSpecFinder.NewestSpec base = connection.newest(view, key);
-        Wish newest = base.existing().orElseThrow(() -> RequestFailed.notAccepted(ArgumentParser.noApplication(name)));
-        ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
-                key,
-                placement.applyTo(StoredSpecReader.written(view, newest)),
-                options.takeOver.headers().expecting(base.expected())));
-        return options.publishOrPreview(connection, console(), view, change);
+        return options.publishOrPreview(
+                connection, console(), options.change(connection), new SetPlacement(key, placement));
     }
 }

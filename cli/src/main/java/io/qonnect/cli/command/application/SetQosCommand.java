@@ -4,18 +4,13 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.NamespaceOption;
-import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.publish.NewestSpecFinder;
-import io.qonnect.client.publish.StoredSpecReader;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.SetQos;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -64,57 +59,9 @@ public final class SetQosCommand extends BaseCommand {
     public Integer call() {
         options.check();
         ApplicationName typed = namespace.parse(name);
-        Map<Objective, Double> wanted = weights(weights);
-        FederationView view = connection
-                .viewIfAllowed(
-                        ConnectionOptions.ViewTopic.Applications,
-                        ConnectionOptions.ViewTopic.Clusters,
-                        ConnectionOptions.ViewTopic.Profiles)
-                .orElseGet(() -> connection.view(ConnectionOptions.ViewTopic.Applications));
-        AppKey key = typed.toChange(view).application();
-        NewestSpecFinder.NewestSpec base = connection.newest(view, key);
-        Wish newest = base.existing().orElseThrow(() -> ApplicationName.notFound(view, key));
-        ApplicationChange change = CommandLineChanges.require(ApplicationChange.republishing(
-                key,
-                StoredSpecReader.written(view, newest),
-                wanted,
-                options.takeOver.headers().expecting(base.expected())));
-        return options.publishOrPreview(connection, console(), view, change);
-    }
-
-    public static Map<Objective, Double> weights(Map<String, String> rawWeights) {
-        Map<Objective, Double> all = new TreeMap<>();
-        rawWeights.forEach((name, value) -> {
-            Objective objective = Objective.named(name).orElse(null);
-            if (objective == null) {
-                throw RequestFailed.refused("Objective is \"" + name + "\"; it must be one of "
-                        + String.join(", ", new ObjectiveNames()) + ", or a metric such as water.usage.");
-            }
-            if (all.put(objective, number(name, value)) != null) {
-                throw RequestFailed.refused("cost is given twice; pricing is another name for it.");
-            }
-        });
-        if (all.values().stream().allMatch(w -> w == 0)) {
-            throw RequestFailed.refused("All weights are 0; at least one must be above 0, such as energy=1.");
-        }
-        return all;
-    }
-
-    private static double number(String name, String text) {
-        try {
-            double value = Double.parseDouble(text);
-            if (Double.isFinite(value) && value >= 0) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
-            // the text is not a number
-            return wrong(name, text);
-        }
-        return wrong(name, text);
-    }
-
-    private static double wrong(String name, String text) {
-        throw RequestFailed.refused(
-                "Weight of " + name + " is \"" + text + "\"; it must be a finite number of at least 0.");
+        Map<Objective, Double> wanted = SetQos.parseWeights(weights);
+        ChangeContext context = options.change(connection);
+        AppKey key = typed.toChange(context.applications()).application();
+        return options.publishOrPreview(connection, console(), context, new SetQos(key, wanted));
     }
 }

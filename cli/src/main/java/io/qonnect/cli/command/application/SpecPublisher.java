@@ -1,6 +1,5 @@
 package io.qonnect.cli.command.application;
 
-import io.qonnect.admission.change.AdmissionResult;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.command.options.WaitLimit;
@@ -8,90 +7,57 @@ import io.qonnect.cli.command.options.WaitOptions;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.ChangeRefusal;
+import io.qonnect.client.change.RecordPosition;
 import io.qonnect.client.change.SentChange;
+import io.qonnect.client.operation.ApplicationOperation;
+import io.qonnect.client.operation.CheckedChange;
+import io.qonnect.client.operation.DeleteApplication;
+import io.qonnect.client.operation.Plan;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ChangeVerdict;
 import io.qonnect.client.view.DataMoveActivity;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.DeadLetter;
-import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
 
-/** Sends specs and deletes to the {@code specs} topic and optionally waits for their effect. */
-final class SpecPublisher {
-
-    private final ConnectionOptions connection;
-    private final Console console;
-    private final WaitOptions waiting;
-    private final CommandLineChanges changes;
-    private final boolean nameOnly;
-
-    /**
-     * Creates a publisher.
-     *
-     * @param nameOnly whether only the application's name goes to standard output, and all messages to standard error
-     */
-    SpecPublisher(
-            ConnectionOptions connection,
-            Console console,
-            WaitOptions waiting,
-            CommandLineChanges changes,
-            boolean nameOnly) {
-        this.connection = connection;
-        this.console = console;
-        this.waiting = waiting;
-        this.changes = changes;
-        this.nameOnly = nameOnly;
-    }
-
-    /**
-     * Checks a version, prints what it would delete, disconnect or take over, and publishes it. Returns the exit code.
-     */
-    int publish(ApplicationChange change) {
-        return publish(change, changes.require(change));
-    }
-
-    /** Like {@link #publish(ApplicationChange)}, for a version that has passed the checks. */
-    int publish(ApplicationChange change, AdmissionResult admitted) {
-        return publish(change, admitted, (view, progress) -> progress);
-    }
-
-    /**
-     * Like {@link #publish(ApplicationChange, AdmissionResult)}, for a change that wants more than a version that serves.
-     *
-     * @param judge turns the progress of the version into that of the change
-     */
-    int publish(
-            ApplicationChange change,
-            AdmissionResult admitted,
-            BiFunction<FederationView, OperationProgress, OperationProgress> judge) {
-        AppKey key = change.key();
+/**
+ * Sends versions and deletions, prints their warnings, and optionally waits for their effect.
+ *
+ * @param nameOnly whether only the application's name goes to standard output, and all messages to standard error
+ */
+record SpecPublisher(
+        ConnectionOptions connection, Console console, WaitOptions waiting, ChangeContext context, boolean nameOnly) {
+    /** Publishes a version, and returns the exit code. */
+    int publish(ApplicationOperation operation, Plan<CheckedChange> plan) {
+        AppKey key = operation.application();
         WaitLimit limit = waiting.limit(view -> DataMoveActivity.ofApplication(view, key));
-        changes.service().warnings(admitted).forEach(console::message);
+        plan.warnings().forEach(console::message);
         refuseWaitingWithoutRights();
-        SentChange sent =
-                changes.send(CommandLineChanges.require(changes.service().seal(change)));
-        reportSent(key, DisplayFormatter.app(key) + " published: " + position(sent) + " = generation " + sent.offset());
+        CheckedChange checked = plan.change();
+        RecordPosition at = operation.send(context, checked);
+        SentChange sent = checked.sent(at);
+        reportSent(key, DisplayFormatter.app(key) + " published: " + at + " = generation " + at.offset());
         if (!waiting.waits()) {
             console.suggestNext("get components " + DisplayFormatter.app(key) + " -w");
             return ExitCode.OK;
         }
-        boolean needsEvents = changes.read(view -> sent.needsEvents(view, admitted))
-                || change.documentWithGeneratedValues().isPresent();
+        boolean needsEvents = sent.needsEvents(context.applications(), checked.admitted())
+                || checked.change().documentWithGeneratedValues().isPresent();
         OperationProgress end = ProgressWaiter.until(
                 connection,
                 console,
                 limit,
-                needsEvents ? List.of(ConnectionOptions.ViewTopic.Events) : List.of(),
-                view -> judge.apply(view, progress(view, sent)));
+                needsEvents ? List.of(ViewTopic.Events) : List.of(),
+                view -> operation.progress(view, progress(view, sent)));
         if (end.outcome() == OperationProgress.Outcome.Refused) {
             throw RequestFailed.refused(end.sentences());
         }
@@ -115,13 +81,7 @@ final class SpecPublisher {
         return refusal == null
                 ? OperationProgress.ofSpec(view, sent.request().key(), sent.offset(), verdict)
                 : OperationProgress.of(
-                        OperationProgress.Outcome.Refused,
-                        CommandLineChanges.withCode(refusal.problems(), refusal.code()));
-    }
-
-    /** Returns where a record stands. The topic has one partition, because its offsets are the generations. */
-    private static String position(SentChange sent) {
-        return Topics.SPECS + " partition 0 offset " + sent.offset();
+                        OperationProgress.Outcome.Refused, ChangeRefusal.withCode(refusal.problems(), refusal.code()));
     }
 
     /**
@@ -129,22 +89,21 @@ final class SpecPublisher {
      *
      * @param deletions at least one
      */
-    int delete(List<ApplicationChange> deletions) {
+    int delete(List<DeleteApplication> deletions) {
         Duration timeout = waiting.timeout();
-        deletions.stream()
-                .map(changes::require)
-                .toList()
-                .forEach(admitted -> changes.service().warnings(admitted).forEach(console::message));
+        Map<DeleteApplication, Plan<CheckedChange>> plans = DeleteApplication.prepareAll(context, deletions);
+        plans.values().forEach(plan -> plan.warnings().forEach(console::message));
         refuseWaitingWithoutRights();
         Map<AppKey, Long> sent = new LinkedHashMap<>();
-        deletions.forEach(deletion -> {
-            AppKey key = deletion.key();
-            SentChange at = changes.send(deletion);
+        plans.forEach((deletion, plan) -> {
+            AppKey key = deletion.application();
+            RecordPosition at = deletion.send(context, plan.change());
             sent.put(key, at.offset());
-            reportSent(key, DisplayFormatter.app(key) + " deleted: " + position(at));
+            reportSent(key, DisplayFormatter.app(key) + " deleted: " + at);
             if (!waiting.waits()) {
-                changes.read(view -> OperationProgress.blockedRemovals(view, key))
-                        .forEach(this::printResult);
+                DeleteApplication.view(context)
+                        .ifPresent(view ->
+                                OperationProgress.blockedRemovals(view, key).forEach(this::printResult));
             }
         });
         int code = ExitCode.OK;
@@ -153,7 +112,7 @@ final class SpecPublisher {
                 code = Math.max(code, waitForDelete(one.getKey(), one.getValue(), timeout));
             }
         }
-        AppKey first = deletions.get(0).key();
+        AppKey first = deletions.get(0).application();
         console.suggestNext(waiting.waits() ? "get apps" : "get components " + DisplayFormatter.app(first) + " -w");
         return code;
     }

@@ -3,7 +3,6 @@ package io.qonnect.cli.command.application;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.order.OperatorOrder;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -16,7 +15,7 @@ import picocli.CommandLine.Command;
 public final class UnpauseCommand extends PauseOrderCommand {
     @Override
     public Integer call() {
-        AppKey unpaused = order(OperatorOrder.Kind.Unpause);
+        AppKey unpaused = setPaused(false);
         console().suggestNext("describe app " + DisplayFormatter.app(unpaused));
         return ExitCode.OK;
     }

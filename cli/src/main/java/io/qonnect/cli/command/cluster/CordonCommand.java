@@ -4,7 +4,7 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.client.operation.CordonCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -22,7 +22,7 @@ public final class CordonCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asCordoned);
+        var at = connection.run(new CordonCluster(name));
         console().data(name + " is cordoned: " + at);
         console().suggestNext("drain " + name + " --wait        # moves away what runs there");
         return ExitCode.OK;

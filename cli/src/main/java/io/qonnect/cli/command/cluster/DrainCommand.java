@@ -6,12 +6,11 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.command.options.WaitLimit;
 import io.qonnect.cli.command.options.WaitOptions;
-import io.qonnect.client.view.ClusterDrainStatus;
-import io.qonnect.client.view.DataWarnings;
+import io.qonnect.client.operation.DrainCluster;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.client.view.VisibleDrainProgress;
-import io.qonnect.kb.cluster.ClusterRegistration;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,24 +47,11 @@ public final class DrainCommand extends BaseCommand {
     @Override
     public Integer call() {
         WaitLimit limit = waiting.limit(view -> VisibleDrainProgress.awaitsData(view, name));
-        connection
-                .viewIfAllowed(
-                        ConnectionOptions.ViewTopic.Applications,
-                        ConnectionOptions.ViewTopic.Decisions,
-                        ConnectionOptions.ViewTopic.Reports)
-                .ifPresent(view -> {
-                    ClusterDrainStatus.of(view, name).siteWarning().ifPresent(console()::message);
-                    DataWarnings.ofDrain(view, name).forEach(console()::message);
-                });
-        var at = new ClusterRegistrationStore(connection)
-                .change(name, force ? ClusterRegistration::asForced : ClusterRegistration::asDraining);
+        var at = connection.run(new DrainCluster(name, force));
         console().data(name + " drains: " + at);
         OperationProgress end = waiting.waits()
                 ? ProgressWaiter.until(connection, console(), limit, List.of(), this::drainProgress)
-                : drainProgress(connection.view(
-                        ConnectionOptions.ViewTopic.Decisions,
-                        ConnectionOptions.ViewTopic.Profiles,
-                        ConnectionOptions.ViewTopic.Reports));
+                : drainProgress(connection.view(ViewTopic.Decisions, ViewTopic.Profiles, ViewTopic.Reports));
         end.sentences().forEach(console()::data);
         switch (end.outcome()) {
             case Done -> console().suggestNext("remove " + name);

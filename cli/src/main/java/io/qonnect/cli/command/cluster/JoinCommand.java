@@ -4,12 +4,14 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.doctor.ConnectivityHints;
-import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.RecordPosition;
 import io.qonnect.client.kafka.RequiredTopicCreator;
+import io.qonnect.client.operation.JoinCluster;
+import io.qonnect.client.operation.Plan;
 import io.qonnect.client.publish.ClusterConnectivityEditor;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.publish.ConnectivityHints;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.DnsLabel;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -157,43 +158,25 @@ public final class JoinCommand extends BaseCommand {
         }
         invitation.check();
         ClusterRegistration registration = registration();
-        byte[] bytes = RegistrationWriter.bytes(registration);
-        ClusterRegistration present = connection
-                .view(ConnectionOptions.ViewTopic.Clusters)
-                .registrations()
-                .get(name);
-        // --if-absent changes nothing, and must not fail the upgrade of a chart
-        if (present != null && (invitation.renew || !ifAbsent)) {
-            ClusterRegistrationEditor.requireNotRevoked(present);
-        }
-        if (present != null && invitation.renew) {
-            renew(present);
+        JoinCluster join = new JoinCluster(registration, ifAbsent, invitation.renew);
+        ChangeContext context = connection.change();
+        Plan<ClusterRegistration> plan = join.prepare(context);
+        if (join.keepsMember(context)) {
+            keep(plan.change());
             return ExitCode.OK;
         }
-        if (present != null && ifAbsent) {
-            report(name
-                    + (present.revoked()
-                            ? " is revoked, and stays so"
-                            : " is a member already, and keeps its registration"));
-            return ExitCode.OK;
-        }
-        if (present != null && !present.equals(registration)) {
-            throw RequestFailed.notAccepted(name + " is a member already, with another registration. Change that with `"
-                    + console().commands().of("set cluster " + name + " FIELD=VALUE") + "`.");
-        }
+        boolean isMember = join.member(context).isPresent();
         ClusterInviter inviter =
-                invitation.invite ? ClusterInviter.prepare(invitation, connection, name, present != null) : null;
+                invitation.invite ? ClusterInviter.prepare(invitation, connection, name, isMember) : null;
         List<String> problems = malformed(name, RequiredTopicCreator.ensure(connection.kafka(), topics(name)));
         if (!problems.isEmpty()) {
             throw RequestFailed.notAccepted(problems);
         }
-        try (RecordSender sender = connection.sender()) {
-            RecordMetadata at = sender.send(Topics.CLUSTERS, RecordSender.CLUSTER, name, bytes);
-            report(name + " joined: topics "
-                    + Topics.ofCluster(name).stream().map(TopicSpec::name).collect(Collectors.joining(", "))
-                    + "; " + at.topic() + " offset "
-                    + at.offset());
-        }
+        RecordPosition at = join.send(context, plan.change());
+        report(name + " joined: topics "
+                + Topics.ofCluster(name).stream().map(TopicSpec::name).collect(Collectors.joining(", "))
+                + "; " + at.topic() + " offset "
+                + at.offset());
         if (inviter != null) {
             inviter.invite(registration, console());
         } else {
@@ -206,20 +189,21 @@ public final class JoinCommand extends BaseCommand {
                     .forEach(console()::message);
         }
         ConnectivityHints.definitions(registration.connectivityOrNone()).ifPresent(console()::message);
-        ConnectivityHints.warning(registration, console().commands()).ifPresent(console()::message);
+        plan.warnings().forEach(console()::message);
         console().suggestNext("get clusters " + name + " -w");
         return ExitCode.OK;
     }
 
-    /** Invites a member again. Its registration stays, with whatever has changed there since the cluster joined. */
-    private void renew(ClusterRegistration member) {
-        if (member.forgotten()) {
-            throw RequestFailed.notAccepted(
-                    name + " was given up, and gets no invitation. Let its replacement join with a new name.");
+    /** Reports that a member keeps its registration, and invites it again if that was asked for. */
+    private void keep(ClusterRegistration member) {
+        ClusterInviter inviter = invitation.renew ? ClusterInviter.prepare(invitation, connection, name, true) : null;
+        report(name
+                + (member.revoked()
+                        ? " is revoked, and stays so"
+                        : " is a member already, and keeps its registration"));
+        if (inviter != null) {
+            inviter.invite(member, console());
         }
-        ClusterInviter inviter = ClusterInviter.prepare(invitation, connection, name, true);
-        report(name + " is a member already, and keeps its registration");
-        inviter.invite(member, console());
     }
 
     /** Prints what was done. With an invitation, standard output has only the line to run. */

@@ -1,19 +1,17 @@
 package io.qonnect.cli.command.cluster;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.publish.MetricReadingWarnings;
-import io.qonnect.client.reason.Warning;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.RecordPosition;
+import io.qonnect.client.operation.Plan;
+import io.qonnect.client.operation.PublishReading;
 import io.qonnect.kb.cluster.CarbonKind;
-import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.record.Json;
-import io.qonnect.kb.topic.Topics;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,29 +133,12 @@ public final class PublishReadingCommand extends BaseCommand {
         if ((cluster != null || component != null) == (all || selector != null)) {
             throw RequestFailed.usage("Say what the reading is about: --cluster, --component, --selector or --all.");
         }
-        Instant now = Instant.now();
-        byte[] record = Json.bytes(record(now));
-        ReadResult<Reading> read = ReadingParser.read(record, now);
-        Reading reading = read.value()
-                .orElseThrow(() -> RequestFailed.refused(read.sentences().stream()
-                        .map(sentence -> sentence.replaceFirst("^line \\d+, column \\d+: ", ""))
-                        .toList()));
-        List<Warning> remarks = connection
-                .viewIfAllowed(
-                        ConnectionOptions.ViewTopic.Clusters,
-                        component == null
-                                ? ConnectionOptions.ViewTopic.Profiles
-                                : ConnectionOptions.ViewTopic.Applications)
-                .map(view -> MetricReadingWarnings.of(reading, view))
-                .orElse(List.of());
-        try (RecordSender sender = connection.sender()) {
-            var at = sender.send(Topics.READINGS, Reading.TYPE, source, record);
-            console()
-                    .data(reading.metric()
-                            + (withdraw ? " withdrawn: " : " published: ")
-                            + ClusterRegistrationStore.position(at));
-        }
-        remarks.forEach(console()::message);
+        PublishReading publish = new PublishReading(record(Instant.now()));
+        ChangeContext context = connection.change();
+        Plan<Reading> plan = publish.prepare(context);
+        RecordPosition at = publish.send(context, plan.change());
+        console().data(plan.change().metric() + (withdraw ? " withdrawn: " : " published: ") + at);
+        plan.warnings().forEach(console()::message);
         console().suggestNext(cluster == null ? "get clusters -o wide" : "describe cluster " + cluster);
         return ExitCode.OK;
     }

@@ -7,12 +7,10 @@ import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.RegistrationWriter;
-import io.qonnect.client.reason.Warning;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.RemoveCluster;
 import io.qonnect.client.view.ClusterDrainStatus;
-import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
-import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import java.io.BufferedReader;
@@ -20,7 +18,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -63,25 +60,28 @@ public final class RemoveCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
-        List<String> oldClaims = copies().oldClaimLines();
+        RemoveCluster remove = new RemoveCluster(name, forget);
+        ClusterDrainStatus left =
+                confirmed(() -> remove.prepare(connection.change()).change());
+        List<String> oldClaims = left.oldClaimLines();
         // the lead must forget old claims too, or it would ask an agent that is gone to delete them
-        if (mustForget(this::copies) || !oldClaims.isEmpty()) {
-            forget(limit);
+        if (!left.isEmpty() || !oldClaims.isEmpty()) {
+            remove.giveUp(connection.change());
+            awaitLead(limit);
         }
         if (!oldClaims.isEmpty()) {
             console().message("Nothing deletes these old copies of data any more, so delete them by hand:");
             oldClaims.forEach(line -> console().message("  " + line));
         }
-        if (RegistrationWriter.of(connection.view(ConnectionOptions.ViewTopic.Clusters), name)
-                .revoked()) {
-            // without a registration, the cluster's reports would count again, and `join` would let it back in
-            var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asForgotten);
+        ChangeContext context = connection.change();
+        var at = remove.send(context, left);
+        if (remove.staysRevoked(context)) {
             console().data(name + " is removed, and its name stays revoked: " + at);
             console().message("Its last commands stay in " + Topics.commands(name) + " until you delete that topic.");
             return ExitCode.OK;
         }
-        var at = new ClusterRegistrationStore(connection).remove(name);
-        console().data(name + " is removed: " + ClusterRegistrationStore.position(at));
+
+        console().data(name + " is removed: " + at);
         console()
                 .message("Stop its agent. Its topics stay: "
                         + Topics.ofCluster(name).stream().map(TopicSpec::name).collect(Collectors.joining(", ")) + ".");
@@ -89,76 +89,18 @@ public final class RemoveCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    private ClusterDrainStatus copies() {
-        FederationView view = connection.view(
-                ConnectionOptions.ViewTopic.Clusters,
-                ConnectionOptions.ViewTopic.Decisions,
-                ConnectionOptions.ViewTopic.Profiles);
-        RegistrationWriter.of(view, name);
-        return ClusterDrainStatus.of(view, name);
-    }
-
     /**
-     * Returns whether the cluster has components or data that must be abandoned, and asks the user for confirmation if
-     * it has. Checks again after the confirmation, since the cluster may have returned meanwhile.
+     * Returns what must be given up in the cluster, and asks the user to confirm unless that is nothing. Checks again after the confirmation, since the cluster may have returned meanwhile.
      */
-    boolean mustForget(Supplier<ClusterDrainStatus> now) {
-        ClusterDrainStatus copies = now.get();
+    ClusterDrainStatus confirmed(Supplier<ClusterDrainStatus> checked) {
+        ClusterDrainStatus copies = checked.get();
         if (copies.isEmpty()) {
-            return false;
+            return copies;
         }
-        refuse(copies);
         console().message("To be forgotten on " + name + ":");
         copies.lines().forEach(l -> console().message("  " + l));
         confirm();
-        ClusterDrainStatus left = now.get();
-        if (left.isEmpty()) {
-            return false;
-        }
-        refuse(left);
-        return true;
-    }
-
-    private void refuse(ClusterDrainStatus copies) {
-        List<String> sentences = new ArrayList<>(copies.lines());
-        if (copies.onlyData()) {
-            if (!forget) {
-                sentences.add(0, name + " is not removed: data is there.");
-                sentences.add("It goes when its component or its application is deleted. To leave it there for ever: "
-                        + console().commands().of("remove " + name + " --forget"));
-                throw RequestFailed.notAccepted(sentences);
-            }
-        } else {
-            refuseCopies(copies, sentences);
-        }
-    }
-
-    private void refuseCopies(ClusterDrainStatus copies, List<String> sentences) {
-        if (!forget) {
-            sentences.add(0, name + " is not removed: copies are there.");
-            copies.siteWarning().map(Warning::text).ifPresent(sentences::add);
-            sentences.add("Next: " + console().commands().of("drain " + name + " --wait"));
-            throw RequestFailed.notAccepted(sentences);
-        }
-        if (!copies.canAllBeForgotten()) {
-            sentences.add(
-                    0,
-                    name
-                            + " is not removed: only copies can be forgotten that are Retired, or Stranded and"
-                            + " either exclusive, finished or with data.");
-            sentences.add("Other Stranded copies wait for a cluster that can take them; see: "
-                    + console().commands().of("drain " + name + " --wait"));
-            throw RequestFailed.notAccepted(sentences);
-        }
-        if (copies.ready()) {
-            sentences.add(
-                    0,
-                    name + " is not removed: its agent is heard, "
-                            + (copies.siteWarning().isPresent() || copies.holdsData()
-                                    ? "so drain it first."
-                                    : "and will remove the Retired copies."));
-            throw RequestFailed.notAccepted(sentences);
-        }
+        return checked.get();
     }
 
     private void confirm() {
@@ -181,8 +123,7 @@ public final class RemoveCommand extends BaseCommand {
         }
     }
 
-    private void forget(Duration limit) {
-        new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asForgotten);
+    private void awaitLead(Duration limit) {
         String retryHint = name + " is still registered; run the same again.";
         ProgressWaiter.until(connection, console(), limit, retryHint, view -> {
             ClusterDrainStatus left = ClusterDrainStatus.of(view, name);

@@ -4,19 +4,21 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.command.options.ProgressWaiter;
 import io.qonnect.cli.command.options.WaitLimit;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.operation.ReinstateCluster;
+import io.qonnect.client.operation.RevokeCluster;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.SentSecretList;
-import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.topic.Topics;
@@ -77,9 +79,10 @@ public final class RevokeCommand extends BaseCommand {
     }
 
     private void revoke(Duration limit) {
-        FederationView before = connection.view(ViewTopic.Clusters, ViewTopic.Events);
-        boolean removed = RegistrationWriter.of(before, name).isRemoved();
-        var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistration::asRevoked);
+        ChangeContext context = connection.change();
+        FederationView before = context.view(ViewTopic.Clusters, ViewTopic.Events);
+        boolean removed = ClusterRegistrationEditor.find(before, name).isRemoved();
+        var at = new RevokeCluster(name).run(context, console()::message);
         console().data(name + " is revoked: " + at);
         printPermissions();
         try {
@@ -128,23 +131,17 @@ public final class RevokeCommand extends BaseCommand {
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .forEach(line -> console().message("  " + line.replace(" --add ", " --remove --force ")));
-        console()
-                .message(
-                        "If Kafka checks none, block " + name + " at the firewall: it can read and write every topic.");
-        console()
-                .message(
-                        "With allow.everyone.if.no.acl.found=true, block it too: it can still use whatever has no permission.");
     }
 
     private void printSecrets() {
         FederationView view = connection
                 .federation()
-                .view(ConnectionOptions.topics(ViewTopic.Clusters, ViewTopic.Applications, ViewTopic.Decisions)
+                .view(ViewTopic.anyOf(ViewTopic.Clusters, ViewTopic.Applications, ViewTopic.Decisions)
                         .or(Topics.SENT_SECRETS::equals));
         SentSecretList list = SentSecretList.of(view, name, application -> true);
         if (list.secrets().isEmpty()) {
             // a mistyped name must not look like a cluster without Secrets
-            RegistrationWriter.of(view, name);
+            ClusterRegistrationEditor.find(view, name);
             console().data("No Secret is on record for " + name + ".");
         } else {
             Table table = new Table(List.of("APPLICATION", "OBJECT", "IN NEWEST VERSION"));
@@ -163,12 +160,7 @@ public final class RevokeCommand extends BaseCommand {
     }
 
     private void reinstate() {
-        var at = new ClusterRegistrationStore(connection).change(name, old -> {
-            if (!old.revoked()) {
-                throw RequestFailed.refused(name + " is not revoked.");
-            }
-            return old.asReinstated();
-        });
+        var at = connection.run(new ReinstateCluster(name));
         console().data(name + " is trusted again, and cordoned: " + at);
         console()
                 .message(

@@ -1,22 +1,12 @@
 package io.qonnect.cli.command.cluster;
 
-import io.qonnect.cli.access.RecordPosition;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.doctor.ConnectivityHints;
-import io.qonnect.client.publish.ClusterRegistrationEditor;
-import io.qonnect.client.reason.Warning;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.IgnoredInput;
-import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.client.operation.SetCluster;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -59,24 +49,7 @@ public final class SetClusterCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        FederationView view = connection
-                .viewIfAllowed(ConnectionOptions.ViewTopic.Clusters, ConnectionOptions.ViewTopic.Profiles)
-                .orElseGet(FederationView::new);
-        AtomicReference<ClusterRegistration> declared = new AtomicReference<>();
-        AtomicReference<List<Warning>> ignored = new AtomicReference<>(List.of());
-        RecordPosition at = new ClusterRegistrationStore(connection).change(name, old -> {
-            ClusterRegistration changed = ClusterRegistrationEditor.apply(old, changes);
-            if (!changed.connectivityOrNone().equals(old.connectivityOrNone())) {
-                declared.set(changed);
-            }
-            ignored.set(IgnoredInput.ofDeclaration(old, changed, view));
-            return changed;
-        });
-        console().data(name + " declared: " + at);
-        Optional.ofNullable(declared.get())
-                .flatMap(changed -> ConnectivityHints.warning(changed, console().commands()))
-                .ifPresent(console()::message);
-        Objects.requireNonNull(ignored.get()).forEach(console()::message);
+        console().data(name + " declared: " + connection.run(new SetCluster(name, changes)));
         console().suggestNext("get clusters " + name + " -o wide");
         return ExitCode.OK;
     }

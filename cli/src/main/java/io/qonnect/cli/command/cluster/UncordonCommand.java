@@ -4,7 +4,7 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.operation.UncordonCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -24,7 +24,7 @@ public final class UncordonCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        var at = new ClusterRegistrationStore(connection).change(name, ClusterRegistrationEditor::uncordon);
+        var at = connection.run(new UncordonCluster(name));
         console().data(name + " is open: " + at);
         console().suggestNext("get clusters " + name);
         return ExitCode.OK;

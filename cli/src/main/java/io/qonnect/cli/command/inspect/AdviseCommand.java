@@ -1,6 +1,5 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.command.application.DryRunExecutor;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
@@ -14,6 +13,7 @@ import io.qonnect.client.advice.AdviceReport;
 import io.qonnect.client.advice.Advisor;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,12 +78,12 @@ public final class AdviseCommand extends BaseCommand {
         }
         Predicate<AppKey> wanted =
                 name != null ? selection.find(name, connection)::equals : selection.applications(connection);
-        DryRunSnapshot state = DryRunExecutor.state(connection);
+        DryRunSnapshot state = DryRunSnapshot.of(connection.federation().viewForDryRun());
         state.requireUsable();
         boolean any = state.situation().wishes().values().stream()
                 .anyMatch(wish -> !wish.deleted() && wanted.test(wish.application()));
         if (!any && name != null) {
-            throw RequestFailed.notAccepted(ArgumentParser.noApplication(name));
+            throw RequestFailed.notAccepted(ApplicationLookup.noApplication(name));
         }
         AdviceReport report = examine(state, wanted, limit);
         console()

@@ -11,8 +11,10 @@ import io.qonnect.cli.page.AppDescriptionFormatter;
 import io.qonnect.cli.page.ClusterDescriptionFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
@@ -75,7 +77,7 @@ public final class DescribeCommand extends BaseCommand {
     }
 
     private void describeApplications(List<ApplicationName> names) {
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.values());
+        FederationView view = connection.view(ViewTopic.values());
         List<AppKey> apps = names.isEmpty()
                 ? view.wishes().values().stream()
                         .filter(wish -> !wish.deleted())
@@ -94,7 +96,7 @@ public final class DescribeCommand extends BaseCommand {
     }
 
     private void describeClusters(List<String> names) {
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.values());
+        FederationView view = connection.view(ViewTopic.values());
         List<String> clusters = names.isEmpty()
                 ? ClusterStatus.all(view).stream()
                         .filter(cluster -> selection.matches(cluster.labels()))
@@ -113,8 +115,8 @@ public final class DescribeCommand extends BaseCommand {
     }
 
     private String application(FederationView view, AppKey key) {
-        if (!ApplicationName.isKnown(view, key)) {
-            throw ApplicationName.notFound(view, key);
+        if (!ApplicationLookup.isKnown(view, key)) {
+            throw ApplicationLookup.notFound(view, key);
         }
         return AppDescriptionFormatter.text(view, key, console().commands());
     }

@@ -14,6 +14,7 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.ApplicationVersionCollector;
 import io.qonnect.client.view.AppStatus;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.tenant.TenantResolver;
 import java.time.Clock;
 import java.time.Instant;
@@ -106,9 +107,8 @@ public final class DoctorCommand extends BaseCommand {
 
         FederationView view = new FederationView();
         LatestReadings readings = new LatestReadings();
-        FederationAccess.Inspection reading = connection
-                .federation()
-                .inspect(view, readings, ConnectionOptions.topics(ConnectionOptions.ViewTopic.values()));
+        FederationAccess.Inspection reading =
+                connection.federation().inspect(view, readings, ViewTopic.anyOf(ViewTopic.values()));
         String systemId = view.decisionState().systemId().orElse(DEFAULT_SYSTEM_ID);
         List<DiagnosisInput.Etcd> members = etcd.members(connection, systemId);
         Instant now = Clock.systemUTC().instant();

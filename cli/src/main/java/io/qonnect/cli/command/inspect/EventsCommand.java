@@ -10,8 +10,10 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.EventLineFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ViewFeed;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
@@ -99,8 +101,8 @@ public final class EventsCommand extends BaseCommand {
         name = name == null ? subject : name;
         FederationView view = new FederationView();
         try (ViewFeed follower = name != null || selection.hasSelector()
-                ? connection.follow(view, ConnectionOptions.ViewTopic.Events, ConnectionOptions.ViewTopic.Applications)
-                : connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
+                ? connection.follow(view, ViewTopic.Events, ViewTopic.Applications)
+                : connection.follow(view, ViewTopic.Events)) {
             connection.readToEnd(follower);
             Predicate<Event> wanted = filter(view);
             List<Event> past = view.events().stream().filter(wanted).toList();
@@ -116,7 +118,7 @@ public final class EventsCommand extends BaseCommand {
                                                 + "."
                                         : "There is no event of \"" + DisplayFormatter.plain(name)
                                                 + "\", neither as an application nor as a cluster; those of the last 7 days are kept."
-                                                + ApplicationName.elsewhere(
+                                                + ApplicationLookup.elsewhere(
                                                                 view,
                                                                 selection
                                                                         .namespace()

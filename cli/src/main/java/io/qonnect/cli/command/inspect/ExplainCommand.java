@@ -9,7 +9,9 @@ import io.qonnect.cli.page.PlacementExplanationFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.AppExplanation;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.Optional;
@@ -57,12 +59,12 @@ public final class ExplainCommand extends BaseCommand {
     public Integer call() {
         ApplicationName typed = namespace.parse(name, component);
         FederationView view = connection.view(
-                ConnectionOptions.ViewTopic.Applications,
-                ConnectionOptions.ViewTopic.Decisions,
-                ConnectionOptions.ViewTopic.Sheets,
-                ConnectionOptions.ViewTopic.Clusters,
-                ConnectionOptions.ViewTopic.Profiles,
-                ConnectionOptions.ViewTopic.Reports);
+                ViewTopic.Applications,
+                ViewTopic.Decisions,
+                ViewTopic.Sheets,
+                ViewTopic.Clusters,
+                ViewTopic.Profiles,
+                ViewTopic.Reports);
         ApplicationName.Target target = typed.toRead(view);
         AppKey key = target.application();
         AppExplanation explanation =
@@ -73,7 +75,7 @@ public final class ExplainCommand extends BaseCommand {
             throw known
                     ? RequestFailed.notAccepted("There is no component \"" + target.component() + "\" in application \""
                             + DisplayFormatter.app(key) + "\".")
-                    : ApplicationName.notFound(view, key);
+                    : ApplicationLookup.notFound(view, key);
         }
         switch (output) {
             case text ->

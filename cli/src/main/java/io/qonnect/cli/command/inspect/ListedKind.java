@@ -4,6 +4,7 @@ import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.page.ResourceListing;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
@@ -92,7 +93,7 @@ record ListedKind<T>(
                                 : ApplicationName.Form.ApplicationOrComponent)
                 .toRead(view);
         if (!isApplications()
-                && !ApplicationName.isKnown(view, target.application())
+                && !ApplicationLookup.isKnown(view, target.application())
                 && listing.items().apply(view).stream().anyMatch(byOwnName.test())) {
             return byOwnName;
         }

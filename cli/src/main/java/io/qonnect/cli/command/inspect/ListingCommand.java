@@ -2,7 +2,6 @@ package io.qonnect.cli.command.inspect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.command.options.SortOption;
@@ -10,6 +9,7 @@ import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.versions.SecretValueMasker;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ViewFeed;
 import io.qonnect.kb.name.AppKey;
@@ -168,7 +168,7 @@ abstract class ListingCommand extends BaseCommand {
     private boolean isWithoutPods(ListedKind<?> kind, ListedKind.Match<?> match) {
         return kind.noun().equals("pod")
                 && match.application() != null
-                && ApplicationName.isKnown(view, match.application());
+                && ApplicationLookup.isKnown(view, match.application());
     }
 
     private String notFound(ListedKind<?> kind, String name, @Nullable AppKey application) {
@@ -176,8 +176,8 @@ abstract class ListingCommand extends BaseCommand {
                 + " \"" + DisplayFormatter.plain(name) + "\""
                 + (selection.hasSelector() ? " with these labels." : ".")
                 + Optional.ofNullable(application)
-                        .filter(key -> !ApplicationName.isKnown(view, key))
-                        .flatMap(key -> ApplicationName.elsewhere(view, key))
+                        .filter(key -> !ApplicationLookup.isKnown(view, key))
+                        .flatMap(key -> ApplicationLookup.elsewhere(view, key))
                         .map(hint -> " " + hint)
                         .orElse("");
     }

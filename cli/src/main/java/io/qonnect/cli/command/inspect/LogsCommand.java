@@ -11,8 +11,10 @@ import io.qonnect.cli.page.PodLogsFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.SafeText;
@@ -141,7 +143,7 @@ public final class LogsCommand extends BaseCommand {
 
     private int printPodCommands(String text) {
         FederationView view =
-                connection.view(GetCommand.ResourceType.pods.parts().toArray(ConnectionOptions.ViewTopic[]::new));
+                connection.view(GetCommand.ResourceType.pods.parts().toArray(ViewTopic[]::new));
         List<String> ofPod = PodLogsFormatter.linesOfPod(view, namespace::matches, text, Optional.ofNullable(cluster));
         List<String> lines = ofPod.isEmpty() ? linesOfApplication(view, text) : ofPod;
         console()
@@ -161,7 +163,7 @@ public final class LogsCommand extends BaseCommand {
         ApplicationSpec spec = PublishWarnings.currentSpec(key, view.wishes())
                 .orElseThrow(() -> RequestFailed.notAccepted("There is no process, application or pod "
                         + SafeText.quoted(text) + ". "
-                        + ApplicationName.elsewhere(view, key)
+                        + ApplicationLookup.elsewhere(view, key)
                                 .orElse("`" + console().commands().of("get pods") + "` lists the pods"
                                         + (connection.isContext()
                                                 ? ", and `"

@@ -1,10 +1,10 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.UsageListings;
 import io.qonnect.client.view.ViewFeed;
+import io.qonnect.client.view.ViewTopic;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -58,7 +58,7 @@ public final class TopCommand extends ListingCommand {
                 view,
                 what.kind() == ResourceType.clusters
                         ? GetCommand.ResourceType.clusters.parts()
-                        : List.of(ConnectionOptions.ViewTopic.Applications, ConnectionOptions.ViewTopic.Decisions));
+                        : List.of(ViewTopic.Applications, ViewTopic.Decisions));
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.command.application.DryRunExecutor;
 import io.qonnect.cli.command.base.BaseCommand;
-import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
@@ -11,6 +9,7 @@ import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
@@ -64,10 +63,10 @@ public final class WhatIfCommand extends BaseCommand {
                 .filter(key -> !connection.federation().visibility().shows(key))
                 .findFirst()
                 .ifPresent(key -> {
-                    throw RequestFailed.notAccepted(ApplicationName.hidden(key));
+                    throw RequestFailed.notAccepted(ApplicationLookup.hidden(key));
                 });
         Predicate<AppKey> wanted = selection.applications(connection);
-        DryRunSnapshot state = DryRunExecutor.state(connection);
+        DryRunSnapshot state = DryRunSnapshot.of(connection.federation().viewForDryRun());
         Spinner spinner = console().spinner("planning all applications");
         WhatIfAnswer answer;
         try {

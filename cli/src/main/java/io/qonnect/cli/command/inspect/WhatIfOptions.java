@@ -1,10 +1,10 @@
 package io.qonnect.cli.command.inspect;
 
-import io.qonnect.cli.command.application.SetQosCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.whatif.PlacementChange;
+import io.qonnect.client.operation.SetQos;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
@@ -176,7 +176,7 @@ final class WhatIfOptions {
             }
         }
         Map<String, Double> numbers = new LinkedHashMap<>();
-        SetQosCommand.weights(given).forEach((objective, weight) -> numbers.put(objective.name(), weight));
+        SetQos.parseWeights(given).forEach((objective, weight) -> numbers.put(objective.name(), weight));
         return new WhatIfQuestion.Weights(
                 ArgumentParser.app(text.substring(0, colon)).toString(), numbers);
     }

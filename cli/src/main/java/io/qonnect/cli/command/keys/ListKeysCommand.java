@@ -8,6 +8,7 @@ import io.qonnect.client.keys.KeyUsage;
 import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.client.keys.KeyringStore;
 import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.kb.seal.SealingStatus;
@@ -41,7 +42,7 @@ final class ListKeysCommand extends BaseCommand {
                     .forEach(id -> table.row(List.of(id, id.equals(keys.newest().id()) ? "Seals" : "Opens")));
             console().raw(table.text());
         } else {
-            FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+            FederationView view = connection.view(ViewTopic.Applications);
             SealingStatus status = view.sealing().orElseThrow(KeysCommand::notSealing);
             console().raw(table(status, KeyUsage.byKey(view.wishes().values())).text());
             if (status.undone()) {

@@ -1,18 +1,14 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.client.RequestFailed;
-import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
-import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApplicationName {
     private static final Pattern KIND = Pattern.compile("^(apps?|applications?(\\.qonnect\\.io)?|components?)/");
-    private static final int MAX_NAMED = 5;
 
     /** The kinds of things that a name may stand for. */
     public enum Form {
@@ -105,7 +100,8 @@ public final class ApplicationName {
         return existing(view, readings.stream().map(Reading::target).toList())
                 .or(() -> readings.stream()
                         .map(Reading::target)
-                        .filter(target -> !namesakes(view, target.application()).isEmpty())
+                        .filter(target -> !ApplicationLookup.namesakes(view, target.application())
+                                .isEmpty())
                         .findFirst())
                 .orElse(readings.get(0).target());
     }
@@ -116,7 +112,7 @@ public final class ApplicationName {
                 .filter(Reading::bare)
                 .map(Reading::target)
                 .flatMap(target -> {
-                    List<AppKey> others = namesakes(view, target.application());
+                    List<AppKey> others = ApplicationLookup.namesakes(view, target.application());
                     return others.size() == 1
                             ? Stream.of(new Target(others.get(0), target.component()))
                             : Stream.empty();
@@ -131,7 +127,7 @@ public final class ApplicationName {
     /** Returns the first target that exists, or else the first one whose application exists. */
     private static Optional<Target> existing(FederationView view, List<Target> targets) {
         List<Target> known = targets.stream()
-                .filter(target -> isKnown(view, target.application()))
+                .filter(target -> ApplicationLookup.isKnown(view, target.application()))
                 .toList();
         return known.stream()
                 .filter(target -> target.component() == null
@@ -141,50 +137,5 @@ public final class ApplicationName {
                                 .isPresent())
                 .findFirst()
                 .or(() -> known.stream().findFirst());
-    }
-
-    /** Whether an application exists or was deleted. */
-    public static boolean isKnown(FederationView view, AppKey key) {
-        return view.wishes().containsKey(key)
-                || view.decisionState().decision(key).isPresent();
-    }
-
-    /** Returns the applications of the same name in other namespaces, without deleted ones. */
-    private static List<AppKey> namesakes(FederationView view, AppKey key) {
-        return Stream.concat(
-                        view.wishes().values().stream()
-                                .filter(wish -> !wish.deleted())
-                                .map(Wish::application),
-                        view.decisionState().decisions().entrySet().stream()
-                                .filter(decided -> !decided.getValue().deleted())
-                                .map(Map.Entry::getKey))
-                .filter(other -> other.name().equals(key.name()) && !other.equals(key))
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    /** Returns the sentence that names the applications of the same name in other namespaces; empty = there are none. */
-    public static Optional<String> elsewhere(FederationView view, AppKey key) {
-        List<AppKey> others = namesakes(view, key);
-        return others.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Name it with its namespace: "
-                        + others.stream().limit(MAX_NAMED).map(AppKey::toString).collect(Collectors.joining(" or "))
-                        + (others.size() > MAX_NAMED ? ", or one of " + (others.size() - MAX_NAMED) + " more." : "."));
-    }
-
-    /** Returns the failure for an application that does not exist. */
-    public static RequestFailed notFound(FederationView view, AppKey key) {
-        String name = DisplayFormatter.app(key);
-        return RequestFailed.notAccepted(elsewhere(view, key)
-                .map(hint -> "There is no application \"" + name + "\". " + hint)
-                .orElseGet(() -> view.visibility().shows(key) ? ArgumentParser.noApplication(name) : hidden(key)));
-    }
-
-    /** Returns the message for an application in a namespace that the user may not view. It is the same whether the application exists or not. */
-    public static String hidden(AppKey key) {
-        return "There is no application \"" + DisplayFormatter.app(key)
-                + "\" that you may view. Check the name, or ask an operator for the right.";
     }
 }

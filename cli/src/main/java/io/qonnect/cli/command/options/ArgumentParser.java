@@ -1,7 +1,6 @@
 package io.qonnect.cli.command.options;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.quantity.DurationParser;
 import java.time.Duration;
@@ -20,12 +19,6 @@ public final class ArgumentParser {
         } catch (IllegalArgumentException e) {
             throw RequestFailed.usage("APP " + e.getMessage() + ".");
         }
-    }
-
-    /** The message for an application that does not exist. */
-    public static String noApplication(String name) {
-        return "There is no application \"" + name + "\". To list them: " + SuggestedCommandFormatter.programName()
-                + " get apps";
     }
 
     /** Parses a duration such as {@code 30s}. */

@@ -9,30 +9,30 @@ import io.qonnect.cli.remote.GatewayClient;
 import io.qonnect.cli.remote.GatewayQueries;
 import io.qonnect.cli.remote.GatewaySelector;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.RecordPosition;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.RecordSender;
-import io.qonnect.client.kafka.SealingStatusReader;
-import io.qonnect.client.publish.NewestSpecFinder;
+import io.qonnect.client.operation.Operation;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.versions.ApplicationVersionCollector;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ViewFeed;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
-import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.seal.SealingStatus;
-import io.qonnect.kb.topic.Topics;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -40,33 +40,6 @@ import picocli.CommandLine.Spec;
 
 /** Options that select a federation, and access to its topics. */
 public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
-    /** The topics that a {@link FederationView} can read. */
-    public enum ViewTopic {
-        /** The accepted applications, with the tenants that limit them and the key that seals their Secrets. */
-        Applications(Topics.APPLICATIONS),
-        Decisions(Topics.DECISIONS),
-        Clusters(Topics.CLUSTERS),
-        Profiles(Topics.CLUSTER_PROFILES),
-        Sheets(Topics.SCORE_SHEETS),
-        Placements(Topics.PLACEMENTS),
-        Events(Topics.EVENTS),
-        RefusedSpecs(Topics.deadLetters(Topics.SPECS)),
-        /** The reports of all clusters, with the registrations that say whose reports are ignored. */
-        Reports("");
-
-        private final String topic;
-
-        ViewTopic(String topic) {
-            this.topic = topic;
-        }
-
-        public boolean has(String name) {
-            return this == Reports
-                    ? Topics.clusterOfReports(name).isPresent() || name.equals(Topics.CLUSTERS)
-                    : topic.equals(name)
-                            || (this == Applications && (name.equals(Topics.TENANTS) || name.equals(Topics.KEYS)));
-        }
-    }
 
     @Option(
             names = "--context",
@@ -223,14 +196,9 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
     public ApplicationVersionCollector versions(AppKey application, FederationView view) {
         ApplicationVersionCollector collector = versionsIfAny(application, view);
         if (collector.of(application).isEmpty()) {
-            throw ApplicationName.notFound(view, application);
+            throw ApplicationLookup.notFound(view, application);
         }
         return collector;
-    }
-
-    /** Reads the versions of an application from the topic {@code versions} alone; empty for an unknown application. */
-    public List<Wish> keptVersions(AppKey application) {
-        return keptVersions(new ApplicationVersionCollector(application)).wishes(application);
     }
 
     /** Reads the topic {@code versions} into a collector, and returns that collector. */
@@ -254,7 +222,7 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
         if (gateway.isPresent()) {
             return GatewayQueries.sealing(gateway.get(), null);
         }
-        return isServed() ? view(ViewTopic.Applications).sealing() : SealingStatusReader.read(kafka());
+        return federation().sealing();
     }
 
     /** Returns the gateway that a login or the environment selects; empty = the command uses Kafka, or runs in a gateway already. */
@@ -289,6 +257,20 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
                 .orElseGet(() -> new KafkaFederationAccess(this, this::spinner));
     }
 
+    /** Begins a change with the conditions in these headers. */
+    public ChangeContext change(ChangeHeaders conditions) {
+        return new ChangeContext(federation(), conditions, console().commands());
+    }
+
+    public ChangeContext change() {
+        return change(ChangeHeaders.NONE);
+    }
+
+    /** Runs an operation, and prints its warnings. */
+    public RecordPosition run(Operation<?> operation) {
+        return operation.run(change(), console()::message);
+    }
+
     /** Returns the author of changes; null = not known. */
     public @Nullable String author() {
         return federation().author();
@@ -298,44 +280,29 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
         return console().spinner("reading from Kafka");
     }
 
-    /** Returns the test for the names of these topics. */
-    public static Predicate<String> topics(ViewTopic... parts) {
-        return topic -> Arrays.stream(parts).anyMatch(part -> part.has(topic));
-    }
-
     /** Returns a feed that reads these topics into the view. */
     public ViewFeed follow(FederationView view, ViewTopic... parts) {
-        return federation().follow(view, topics(parts));
+        return federation().follow(view, ViewTopic.anyOf(parts));
     }
 
     /** Reads the present state of these topics into a view, without the history of moves. Returns a feed for what comes afterwards, which the caller closes. */
     public ViewFeed followPresent(FederationView view, List<ViewTopic> parts) {
-        return federation().followPresent(view, topics(parts.toArray(ViewTopic[]::new)));
+        return federation().followPresent(view, ViewTopic.anyOf(parts.toArray(ViewTopic[]::new)));
     }
 
     /** Like {@link #followPresent(FederationView, List)}, and keeps the recent readings too. */
     public ViewFeed followPresent(FederationView view, LatestReadings readings, List<ViewTopic> parts) {
-        return federation().followPresent(view, readings, topics(parts.toArray(ViewTopic[]::new)));
+        return federation().followPresent(view, readings, ViewTopic.anyOf(parts.toArray(ViewTopic[]::new)));
     }
 
     /** Reads these topics to their ends. */
     public FederationView view(ViewTopic... parts) {
-        return federation().view(topics(parts));
+        return federation().view(ViewTopic.anyOf(parts));
     }
 
     /** Reads these topics like {@link #view}, for a command that also works without a view. Returns empty if the Kafka user is not allowed to read. */
     public Optional<FederationView> viewIfAllowed(ViewTopic... parts) {
-        return federation().viewIfAllowed(topics(parts));
-    }
-
-    /**
-     * Returns the newest version of an application, including one that still waits for validation in the {@code specs} topic.
-     *
-     * @param view contains the accepted wishes
-     */
-    public NewestSpecFinder.NewestSpec newest(FederationView view, AppKey application) {
-        return NewestSpecFinder.newest(
-                view, application, federation().pendingSpecs(view, application), this::keptVersions);
+        return federation().viewIfAllowed(ViewTopic.anyOf(parts));
     }
 
     /** Like {@link #versions}, and does not fail for an unknown application. */

@@ -8,6 +8,7 @@ import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.OperationProgress;
 import io.qonnect.client.view.ViewFeed;
+import io.qonnect.client.view.ViewTopic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -19,12 +20,8 @@ import java.util.stream.Stream;
 public final class ProgressWaiter {
     private static final Duration POLL_TIME = Duration.ofMillis(100);
 
-    private static final List<ConnectionOptions.ViewTopic> TOPICS = List.of(
-            ConnectionOptions.ViewTopic.Applications,
-            ConnectionOptions.ViewTopic.Decisions,
-            ConnectionOptions.ViewTopic.Profiles,
-            ConnectionOptions.ViewTopic.Reports,
-            ConnectionOptions.ViewTopic.RefusedSpecs);
+    private static final List<ViewTopic> TOPICS = List.of(
+            ViewTopic.Applications, ViewTopic.Decisions, ViewTopic.Profiles, ViewTopic.Reports, ViewTopic.RefusedSpecs);
 
     private ProgressWaiter() {}
 
@@ -63,7 +60,7 @@ public final class ProgressWaiter {
             ConnectionOptions connection,
             Console console,
             WaitLimit limit,
-            List<ConnectionOptions.ViewTopic> further,
+            List<ViewTopic> further,
             Function<FederationView, OperationProgress> progress) {
         return follow(connection, console, limit, "It goes on by itself.", further, progress);
     }
@@ -88,15 +85,14 @@ public final class ProgressWaiter {
             Console console,
             WaitLimit limit,
             String afterwards,
-            List<ConnectionOptions.ViewTopic> further,
+            List<ViewTopic> further,
             Function<FederationView, OperationProgress> progress) {
         FederationView view = new FederationView();
         long startNanos = System.nanoTime();
         List<String> before = List.of();
         try (Spinner spinner = console.spinner("reading the topics");
                 ViewFeed follower = connection.follow(
-                        view,
-                        Stream.concat(TOPICS.stream(), further.stream()).toArray(ConnectionOptions.ViewTopic[]::new))) {
+                        view, Stream.concat(TOPICS.stream(), further.stream()).toArray(ViewTopic[]::new))) {
             follower.readToEnd();
             while (true) {
                 OperationProgress now = progress.apply(view);

@@ -2,6 +2,7 @@ package io.qonnect.cli.command.options;
 
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.ViewFeed;
+import io.qonnect.client.view.ViewTopic;
 
 /** Completes what a view knows of refused changes. */
 public final class RefusedVersionReader {
@@ -14,7 +15,7 @@ public final class RefusedVersionReader {
     public static void readEventsIfNeeded(ConnectionOptions connection, FederationView view) {
         if (view.wishes().keySet().stream()
                 .anyMatch(key -> view.refusedVersion(key).isPresent())) {
-            try (ViewFeed events = connection.follow(view, ConnectionOptions.ViewTopic.Events)) {
+            try (ViewFeed events = connection.follow(view, ViewTopic.Events)) {
                 connection.readToEnd(events);
             }
         }

@@ -3,8 +3,10 @@ package io.qonnect.cli.command.options;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
@@ -70,8 +72,7 @@ public final class SelectionOptions {
 
     /** Returns the test for a command that does not read the applications itself. They are read only for a selector. */
     public Predicate<AppKey> applications(ConnectionOptions connection) {
-        FederationView view =
-                hasSelector() ? connection.view(ConnectionOptions.ViewTopic.Applications) : new FederationView();
+        FederationView view = hasSelector() ? connection.view(ViewTopic.Applications) : new FederationView();
         Visibility visibility = connection.federation().visibility();
         return application -> visibility.shows(application) && matches(view, application);
     }
@@ -82,12 +83,12 @@ public final class SelectionOptions {
             throw RequestFailed.usage("Give a name or -l, not both.");
         }
         ApplicationName typed = namespace().parse(name);
-        FederationView view = connection.view(ConnectionOptions.ViewTopic.Applications);
+        FederationView view = connection.view(ViewTopic.Applications);
         AppKey key = typed.toRead(view).application();
         if (!view.visibility().shows(key)
-                || (!ApplicationName.isKnown(view, key)
-                        && ApplicationName.elsewhere(view, key).isPresent())) {
-            throw ApplicationName.notFound(view, key);
+                || (!ApplicationLookup.isKnown(view, key)
+                        && ApplicationLookup.elsewhere(view, key).isPresent())) {
+            throw ApplicationLookup.notFound(view, key);
         }
         return key;
     }

@@ -14,7 +14,7 @@ class RepublishOptionsTest {
 
         parser.parseArgs("shop", "--dry-run=server", "-o", "json", "--take-over");
         assertThat(command.options.isDryRun()).isTrue();
-        assertThat(command.options.takeOver.isWanted()).isTrue();
+        assertThat(command.options.takeOver.headers().takeOver()).isTrue();
 
         parser.parseArgs("shop", "-o", "json");
         assertThat(command.options.isDryRun()).isFalse();

@@ -3,7 +3,7 @@ package io.qonnect.cli.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.client.kafka.RegistrationWriter;
+import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
@@ -29,7 +29,7 @@ class JoinCommandTest {
 
         JoinCommand wrong = new JoinCommand();
         new CommandLine(wrong).parseArgs("gke", "--tier", "cloud", "--max-cpu", "-1", "--max-memory", "lots");
-        assertThatThrownBy(() -> RegistrationWriter.bytes(wrong.registration()))
+        assertThatThrownBy(() -> ClusterRegistrationEditor.requireValid(wrong.registration()))
                 .hasMessageContaining("elastic.maxCpu is \"-1\", negative; it must be a Kubernetes quantity")
                 .hasMessageContaining("elastic.maxMemory is \"lots\"; it must be a Kubernetes quantity");
     }

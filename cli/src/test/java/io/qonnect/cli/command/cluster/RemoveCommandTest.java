@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.operation.RemoveCluster;
 import io.qonnect.client.view.ClusterDrainStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
@@ -22,6 +24,7 @@ import java.io.Writer;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -38,14 +41,19 @@ class RemoveCommandTest {
     void forgetsNothingWhenTheClusterReturned() {
         Iterator<ClusterDrainStatus> looks =
                 List.of(copies(false), copies(true)).iterator();
-        assertThatThrownBy(() -> command.mustForget(looks::next))
+        assertThatThrownBy(() -> confirmed(looks::next))
                 .isInstanceOf(RequestFailed.class)
                 .hasMessageContaining("fog-cost is not removed: its agent is heard");
     }
 
     @Test
     void forgetsCopiesOnLostCluster() {
-        assertThat(command.mustForget(() -> copies(false))).isTrue();
+        assertThat(confirmed(() -> copies(false)).isEmpty()).isFalse();
+    }
+
+    private ClusterDrainStatus confirmed(Supplier<ClusterDrainStatus> looks) {
+        return command.confirmed(() -> new RemoveCluster("fog-cost", true)
+                .requireRemovable(looks.get(), new SuggestedCommandFormatter("qonnect", "")));
     }
 
     private static ClusterDrainStatus copies(boolean ready) {

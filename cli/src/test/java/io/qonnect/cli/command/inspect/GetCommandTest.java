@@ -3,13 +3,13 @@ package io.qonnect.cli.command.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.command.inspect.GetCommand.ResourceType;
-import io.qonnect.cli.command.options.ConnectionOptions.ViewTopic;
 import io.qonnect.cli.page.ResourceListing;
 import io.qonnect.cli.page.ResourceListings;
 import io.qonnect.client.source.LatestReadings;
 import io.qonnect.client.source.SourceStatus;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.whatif.PlacementChange;
+import io.qonnect.client.publish.PlacementChange;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.history.EstimatedConsumption;

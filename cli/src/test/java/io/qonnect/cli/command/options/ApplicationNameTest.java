@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.view.ApplicationLookup;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpecHasher;
@@ -82,9 +83,9 @@ class ApplicationNameTest {
 
     @Test
     void namesTheApplicationsOfTheSameName() {
-        assertThat(ApplicationName.notFound(view, AppKey.parse("shop")))
+        assertThat(ApplicationLookup.notFound(view, AppKey.parse("shop")))
                 .hasMessage("There is no application \"shop\". Name it with its namespace: retail/shop.");
-        assertThat(ApplicationName.notFound(view, AppKey.parse("twin"))).hasMessageEndingWith("a/twin or b/twin.");
+        assertThat(ApplicationLookup.notFound(view, AppKey.parse("twin"))).hasMessageEndingWith("a/twin or b/twin.");
     }
 
     @ParameterizedTest

@@ -2,10 +2,10 @@ package io.qonnect.gateway.vertx.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.change.UserChangeWriter;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.api.OperationDispatcher;
-import io.qonnect.gateway.api.UserChangeWriter;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.vertx.CommandHandler;
 import io.qonnect.gateway.vertx.GatewayLimits;

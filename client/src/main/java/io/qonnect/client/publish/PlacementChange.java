@@ -1,7 +1,8 @@
-package io.qonnect.client.whatif;
+package io.qonnect.client.publish;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
@@ -12,6 +13,7 @@ import io.qonnect.kb.application.QosSpec;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.problem.DidYouMean;
 import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,8 +40,8 @@ public record PlacementChange(
     public static final String ANY_TIER = "any";
 
     public PlacementChange {
-        components = WhatIfQuestion.copy("components", components);
-        tiers = WhatIfQuestion.copy("tiers", tiers);
+        components = components == null ? List.of() : List.copyOf(components);
+        tiers = tiers == null ? List.of() : List.copyOf(tiers);
         noAffinity = Boolean.TRUE.equals(noAffinity) ? Boolean.TRUE : null;
     }
 
@@ -76,7 +78,9 @@ public record PlacementChange(
         for (String name : components) {
             if (!own.contains(name)) {
                 throw RequestFailed.refused(application + " has no component " + SafeText.quoted(name) + "."
-                        + WhatIfScenarioBuilder.hint(name, own));
+                        + DidYouMean.nearest(name, own)
+                                .map(near -> " Did you mean " + near + "?")
+                                .orElse(""));
             }
         }
         List<String> selected = components.isEmpty() ? own : components;
@@ -144,6 +148,6 @@ public record PlacementChange(
         if (noConstraint != null) {
             words.addAll(List.of("--no-constraint", noConstraint));
         }
-        return WhatIfScenarioBuilder.command(words);
+        return SuggestedCommandFormatter.command(words);
     }
 }

@@ -1,7 +1,12 @@
-package io.qonnect.client.change;
+package io.qonnect.client.operation;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.change.ChangeContext;
+import io.qonnect.client.change.ChangeRefusal;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentDataStatus;
 import io.qonnect.client.view.DryRunResult;
@@ -13,8 +18,10 @@ import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.EntrySplitter;
+import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.qos.filter.ClusterFilterChain;
@@ -36,7 +43,79 @@ import org.jspecify.annotations.Nullable;
  * @param cluster null = the component is handed back
  */
 public record MoveByHand(
-        AppKey application, String component, @Nullable String cluster) {
+        AppKey application, String component, @Nullable String cluster) implements ApplicationOperation {
+    @Override
+    public ApplicationChange change(ChangeContext context) {
+        ApplicationSpec moved = applyTo(context.written(application));
+        return context.replaceNewest(application, moved, moved.qos().weights());
+    }
+
+    /** Whether this hands back a component that was not moved by hand. */
+    public boolean changesNothing(ChangeContext context) {
+        ApplicationSpec before = context.written(application);
+        return cluster == null && applyTo(before).equals(before);
+    }
+
+    /** Makes the dry run, and fails unless the lead would choose the cluster now. */
+    public VersionPreview preview(ChangeContext context) {
+        VersionPreview preview = VersionPreview.of(context, predict(context));
+        requirePossible(context.viewForDryRun(), preview.wish().wanted().orElseThrow(), preview.outlook());
+        return preview;
+    }
+
+    @Override
+    public Plan<CheckedChange> plan(ChangeContext context) {
+        List<Warning> warnings = new ArrayList<>();
+        if (cluster != null) {
+            warnings.addAll(sideEffects(
+                    context.viewForDryRun(), preview(context).outlook().places()));
+            String handBack = context.commands().of(MoveByHandExplainer.handBackArguments(application, component));
+            warnings.add(WarningCode.MOVED_BY_HAND.of(component, cluster, handBack));
+        }
+        refuseOwned(context);
+        Plan<CheckedChange> version = ApplicationOperation.super.plan(context);
+        warnings.addAll(version.warnings());
+        return new Plan<>(version.change(), warnings);
+    }
+
+    private List<Warning> sideEffects(FederationView view, List<DryRunResult.Place> places) {
+        List<Warning> warnings = new ArrayList<>();
+        long copies = places.stream()
+                .filter(place -> place.component().equals(component))
+                .count();
+        for (DryRunResult.Place place : places) {
+            if (place.now() == null || place.now().equals(place.then())) {
+                continue;
+            }
+            boolean isOwn = place.component().equals(component);
+            if (isOwn && copies > 1) {
+                warnings.add(WarningCode.ONE_COPY_MOVES.of(place.now(), component));
+            } else if (!isOwn && place.then() != null) {
+                warnings.add(WarningCode.MOVES_TOO.of(place.component(), place.now(), place.then()));
+            }
+        }
+        ComponentDataStatus.of(view, application.component(component))
+                .filter(data -> !data.home().equals(cluster))
+                .ifPresent(data -> warnings.add(WarningCode.MOVES_WITH_DATA.of(component, data.describeCost())));
+        return warnings;
+    }
+
+    /** Fails for an application that a hub owns, with the command that makes the same move in that hub. */
+    private void refuseOwned(ChangeContext context) {
+        Wish wish = context.applications().wishes().get(application);
+        if (wish != null
+                && !wish.deleted()
+                && wish.owner() != null
+                && !context.headers().takeOver()) {
+            String why = DisplayFormatter.app(application) + " belongs to its Application resource in "
+                    + DisplayFormatter.plain(wish.owner()) + ", so nothing was changed. Run this against that hub:";
+            String command =
+                    MoveByHandExplainer.annotateCommand(application, component, cluster == null ? "-" : "=" + cluster);
+            throw RequestFailed.notAccepted(
+                    ChangeRefusal.withCode(List.of(why, "  " + command), ErrorCodes.APPLICATION_OWNED));
+        }
+    }
+
     /** Returns the version that makes this change and no other. */
     public ApplicationSpec applyTo(ApplicationSpec spec) {
         ComponentSpec moved = spec.component(component)
@@ -135,6 +214,7 @@ public record MoveByHand(
     }
 
     /** Returns the progress of this change, given that of its version. A version is done wherever its components serve, but a move only in its cluster. */
+    @Override
     public OperationProgress progress(FederationView view, OperationProgress ofVersion) {
         Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, view.wishes());
         boolean accepted = inForce.filter(

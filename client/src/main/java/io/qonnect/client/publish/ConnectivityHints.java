@@ -1,7 +1,6 @@
-package io.qonnect.client.doctor;
+package io.qonnect.client.publish;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.publish.ClusterConnectivityEditor;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.cluster.ClusterRegistration;

@@ -1,4 +1,4 @@
-package io.qonnect.client.change;
+package io.qonnect.client.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.change.ApplicationChange;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.ServerDryRun;
 import io.qonnect.client.reason.Warning;

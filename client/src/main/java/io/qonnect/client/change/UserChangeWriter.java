@@ -1,4 +1,4 @@
-package io.qonnect.gateway.api;
+package io.qonnect.client.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the changes of users to the topics. Each method returns the offset of its record once the brokers have confirmed
- * it, and throws {@link ApiError} if they have not.
+ * it, and throws if they have not.
  */
 public interface UserChangeWriter {
     /** Writes an application, or its deletion if the value is null, to {@code specs}. */
@@ -22,9 +22,14 @@ public interface UserChangeWriter {
     long tenant(String name, JsonNode document, ChangeHeaders headers);
 
     /** Changes the newest registration of a cluster. */
-    long cluster(String name, UnaryOperator<ClusterRegistration> change, String author);
+    long cluster(String name, UnaryOperator<ClusterRegistration> change, @Nullable String author);
 
-    long order(OperatorOrder order, String author);
+    /** Replaces the registration of a cluster, or removes it if the value is null. */
+    long registration(String name, byte @Nullable [] value);
+
+    long reading(String source, byte[] value);
+
+    long order(OperatorOrder order, @Nullable String author);
 
     /** Writes an event, by which the hub tells those who read only Kafka what waits in the hub. */
     long event(Event event);

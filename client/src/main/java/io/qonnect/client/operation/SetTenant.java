@@ -1,0 +1,34 @@
+package io.qonnect.client.operation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.admission.document.StrictDocumentParser;
+import io.qonnect.admission.tenant.TenantDocumentCodec;
+import io.qonnect.admission.tenant.TenantWarningCheck;
+import io.qonnect.client.change.ChangeRefusal;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
+import io.qonnect.client.view.FederationView;
+import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.kb.record.Json;
+import io.qonnect.kb.tenant.Tenant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Sets the limits of a namespace. */
+public record SetTenant(String namespace, JsonNode document) implements TenantOperation {
+    @Override
+    public List<Warning> check(FederationView view) {
+        Tenant tenant = ChangeRefusal.requireGenerated(
+                TenantDocumentCodec.read(StrictDocumentParser.inspect(Json.bytes(document)), 0));
+        List<Warning> warnings = new ArrayList<>();
+        TenantLimitPredictor.tenant(view, namespace)
+                .filter(Tenant::inherited)
+                .ifPresent(inherited -> warnings.add(WarningCode.LIMITS_COPIED.of(Tenant.DEFAULT, namespace)));
+        if (namespace.equals("default")) {
+            warnings.add(WarningCode.NOT_THE_DEFAULT_TENANT.of(Tenant.DEFAULT));
+        }
+        TenantWarningCheck.warnings(tenant, view.clusters().values(), view.tenants())
+                .forEach(mistake -> warnings.add(WarningCode.TENANT_MISTAKE.of(mistake.sentenceForOperators())));
+        return warnings;
+    }
+}
