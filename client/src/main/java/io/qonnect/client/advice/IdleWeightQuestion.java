@@ -4,7 +4,7 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
-import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
@@ -54,7 +54,7 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
                 .flatMap(cluster -> Stream.ofNullable(cluster.profile()))
                 .map(profile -> profile.at(now))
                 .toList();
-        ApplicationSpec any = PublishWarnings.currentSpec(
+        ApplicationSpec any = CurrentSpec.of(
                         concerned.iterator().next(), state.situation().wishes())
                 .orElseThrow();
         if (clusters.stream().allMatch(cluster -> hasValue(any, cluster))) {

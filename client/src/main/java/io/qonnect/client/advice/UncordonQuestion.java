@@ -1,7 +1,7 @@
 package io.qonnect.client.advice;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
@@ -29,7 +29,7 @@ record UncordonQuestion(String subject) implements AdviceQuestion {
         WhatIfAnswer whole = WhatIfEvaluator.answer(state, question, now);
         Map<AppKey, QosSpec> moved = new HashMap<>();
         whole.moves()
-                .forEach(move -> PublishWarnings.currentSpec(
+                .forEach(move -> CurrentSpec.of(
                                 move.application(), state.situation().wishes())
                         .ifPresent(spec -> moved.put(move.application(), spec.qos())));
         WhatIfAnswer answer = whole.only(moved::containsKey);

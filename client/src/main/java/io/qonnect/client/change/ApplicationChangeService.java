@@ -21,9 +21,9 @@ import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.seal.DocumentSealer;
 import io.qonnect.client.seal.SealedKeyCheck;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.DataWarnings;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.SiteLossWarnings;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.Application;
@@ -269,7 +269,7 @@ public final class ApplicationChangeService {
     /** Names the sites that a version empties. The decisions are read only for an application that is spread. */
     private List<Warning> siteWarnings(Wish wish) {
         AppKey key = wish.application();
-        boolean isSpread = PublishWarnings.currentSpec(key, view().wishes())
+        boolean isSpread = CurrentSpec.of(key, view().wishes())
                 .filter(ApplicationSpec::hasSpread)
                 .isPresent();
         return wish.wanted()

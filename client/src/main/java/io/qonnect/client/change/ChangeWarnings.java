@@ -7,6 +7,7 @@ import io.qonnect.admission.change.SecretValue;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
 import io.qonnect.client.view.PublishWarnings;
@@ -35,7 +36,7 @@ public final class ChangeWarnings {
         }
         List<Warning> warnings = new ArrayList<>(PublishWarnings.ofChange(wish.application(), spec, view.wishes()));
         for (Wish giver : admitted.givers()) {
-            PublishWarnings.currentSpec(giver.application(), view.wishes())
+            CurrentSpec.of(giver.application(), view.wishes())
                     .flatMap(before -> PublishWarnings.ofDestroyedClaims(ObjectDeletion.ofGiver(before, giver)))
                     .ifPresent(warnings::add);
         }
@@ -88,7 +89,7 @@ public final class ChangeWarnings {
     public static Optional<Warning> ofSealedValues(AdmissionResult admitted, FederationView view) {
         Wish wish = admitted.wish();
         return wish.wanted()
-                .flatMap(next -> PublishWarnings.currentSpec(wish.application(), view.wishes())
+                .flatMap(next -> CurrentSpec.of(wish.application(), view.wishes())
                         .filter(current -> hasValues(current)
                                 && hasValues(next)
                                 && !SealedSpecComparison.isDecidable(current, next))

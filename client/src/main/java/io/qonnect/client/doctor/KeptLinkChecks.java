@@ -3,8 +3,8 @@ package io.qonnect.client.doctor;
 import io.qonnect.admission.tenant.KeptVersions;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Wish;
@@ -65,7 +65,7 @@ final class KeptLinkChecks {
     }
 
     private static boolean isDecidedByOwner(FederationView view, CrossAppServiceRef call) {
-        return PublishWarnings.currentSpec(call.application(), view.wishes())
+        return CurrentSpec.of(call.application(), view.wishes())
                 .flatMap(spec -> new CallGraph(spec).service(call.service()))
                 .filter(AllowedCallers::isAnnotated)
                 .isPresent();

@@ -7,8 +7,8 @@ import io.qonnect.client.dryrun.simulation.DryRunInput;
 import io.qonnect.client.dryrun.simulation.DryRunLead;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.UnroutedCallDetector;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -79,7 +79,7 @@ public final class ServerDryRun {
                 .decide(input.accepted(application, wanted).withTransfers(admitted.transfersOrNone()))
                 .orElseThrow(() -> RequestFailed.notAccepted("The lead cannot decide on this wish now."));
         DryRunResult result = DryRunResult.of(before, after, Optional.of(wanted), input.clusters());
-        Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, dryRunInput.wishes());
+        Optional<ApplicationSpec> inForce = CurrentSpec.of(application, dryRunInput.wishes());
         BiPredicate<ComponentSpec, ComponentSpec> shareCluster = (old, next) -> before.isPresent()
                 && !Collections.disjoint(clusters(before.get(), old), clusters(after.decision(), next));
         return new Result(
@@ -93,7 +93,7 @@ public final class ServerDryRun {
     /** Adds what the givers lose without handing it over. */
     private DryRunResult withLosses(DryRunResult result, List<Wish> givers) {
         List<ObjectDeletion> deletions = new ArrayList<>(result.deletions());
-        givers.forEach(giver -> PublishWarnings.currentSpec(giver.application(), dryRunInput.wishes())
+        givers.forEach(giver -> CurrentSpec.of(giver.application(), dryRunInput.wishes())
                 .ifPresent(before -> deletions.addAll(0, ObjectDeletion.ofGiver(before, giver))));
         return new DryRunResult(
                 result.application(),

@@ -1,6 +1,8 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.text.Phrases;
@@ -47,7 +49,7 @@ public final class AgentUserCheck {
      * @return a warning; empty = the settings work
      * @throws RequestFailed if Kafka refuses the login, or the user can administer Kafka or change the federation
      */
-    public static Optional<String> run(KafkaConnectionSettings agent, boolean isNew) {
+    public static Optional<Warning> run(KafkaConnectionSettings agent, boolean isNew) {
         long deadline = System.nanoTime() + (isNew ? TIMEOUT.toNanos() : 0);
         while (true) {
             try (Admin admin = Admin.create(config(agent))) {
@@ -71,7 +73,7 @@ public final class AgentUserCheck {
         }
     }
 
-    private static Optional<String> judge(Admin admin) throws ExecutionException, InterruptedException {
+    private static Optional<Warning> judge(Admin admin) throws ExecutionException, InterruptedException {
         Set<AclOperation> onCluster = admin.describeCluster(
                         new DescribeClusterOptions().includeAuthorizedOperations(true))
                 .authorizedOperations()
@@ -80,7 +82,7 @@ public final class AgentUserCheck {
             return Optional.empty();
         }
         if (!hasAuthorizer(admin)) {
-            return Optional.of("Kafka checks no permissions, so the agent can read and write every topic.");
+            return Optional.of(WarningCode.NO_AUTHORIZER.of());
         }
         throw RequestFailed.notAccepted(
                 "The agent's user can administer Kafka or use the topics of the whole federation, so no invitation was made."
@@ -123,9 +125,8 @@ public final class AgentUserCheck {
         }
     }
 
-    private static Optional<String> notTried(KafkaConnectionSettings agent, @Nullable Throwable cause) {
-        return Optional.of("The agent's user could not be tried from here at " + agent.bootstrapServers() + " ("
-                + reason(cause) + "). Make sure that it has only the permissions that `qonnect acls agent` prints.");
+    private static Optional<Warning> notTried(KafkaConnectionSettings agent, @Nullable Throwable cause) {
+        return Optional.of(WarningCode.AGENT_USER_NOT_TRIED.of(agent.bootstrapServers(), reason(cause)));
     }
 
     static Admin open(KafkaConnectionSettings kafka) {

@@ -9,11 +9,11 @@ import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ComponentDataStatus;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.DryRunResult;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.MoveByHandExplainer;
 import io.qonnect.client.view.OperationProgress;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
@@ -216,7 +216,7 @@ public record MoveByHand(
     /** Returns the progress of this change, given that of its version. A version is done wherever its components serve, but a move only in its cluster. */
     @Override
     public OperationProgress progress(FederationView view, OperationProgress ofVersion) {
-        Optional<ApplicationSpec> inForce = PublishWarnings.currentSpec(application, view.wishes());
+        Optional<ApplicationSpec> inForce = CurrentSpec.of(application, view.wishes());
         boolean accepted = inForce.filter(
                         spec -> Objects.equals(spec.movesByHand().get(component), cluster))
                 .isPresent();

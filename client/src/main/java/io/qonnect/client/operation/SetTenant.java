@@ -3,8 +3,8 @@ package io.qonnect.client.operation;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
-import io.qonnect.admission.tenant.TenantWarningCheck;
 import io.qonnect.client.change.ChangeRefusal;
+import io.qonnect.client.change.TenantWarnings;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.FederationView;
@@ -27,8 +27,7 @@ public record SetTenant(String namespace, JsonNode document) implements TenantOp
         if (namespace.equals("default")) {
             warnings.add(WarningCode.NOT_THE_DEFAULT_TENANT.of(Tenant.DEFAULT));
         }
-        TenantWarningCheck.warnings(tenant, view.clusters().values(), view.tenants())
-                .forEach(mistake -> warnings.add(WarningCode.TENANT_MISTAKE.of(mistake.sentenceForOperators())));
+        warnings.addAll(TenantWarnings.of(tenant, view.clusters().values(), view.tenants(), true));
         return warnings;
     }
 }

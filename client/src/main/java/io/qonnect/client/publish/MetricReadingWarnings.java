@@ -4,9 +4,9 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.IgnoredInput;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;
@@ -44,7 +44,7 @@ public final class MetricReadingWarnings {
         }
         ComponentKey component = reading.subject().component();
         if (component != null) {
-            boolean exists = PublishWarnings.currentSpec(component.application(), view.wishes())
+            boolean exists = CurrentSpec.of(component.application(), view.wishes())
                     .flatMap(spec -> spec.component(component.component()))
                     .isPresent();
             return exists

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The entries of docs/runbook.md that findings and warnings refer to. */
 public enum RunbookEntry {
+    ACCESS_TOO_WIDE("Access is wider than needed"),
     AGENT_FAULT("AgentFault"),
     ALREADY_EXISTS("AlreadyExists"),
     CLAIM_ELSEWHERE("ClaimElsewhere"),

@@ -118,7 +118,46 @@ public enum WarningCode {
             RunbookEntry.FURTHER_EFFECTS,
             "These limits apply to the namespace \"default\" only.",
             "The tenant of all namespaces without one is <tenant>."),
-    TENANT_MISTAKE(Form.ALERT, RunbookEntry.FURTHER_EFFECTS, "<mistake>", "Correct the tenant's clusters or hosts."),
+    TENANT_CLUSTER_UNKNOWN(
+            Form.ALERT,
+            RunbookEntry.NO_EFFECT,
+            "No cluster is named \"<cluster>\", so nothing is placed there.[ Did you mean \"<similar>\"?]",
+            "Correct the tenant's clusters."),
+    HOST_OVERLAPS(
+            Form.ALERT,
+            RunbookEntry.ACCESS_TOO_WIDE,
+            "The host <host> overlaps with a host of another tenant, so either can take the other's traffic.[ The tenant <tenant> has <other>.]",
+            "Give each tenant hosts of its own."),
+    HOST_OF_DEFAULT_TENANT(
+            Form.ALERT,
+            RunbookEntry.ACCESS_TOO_WIDE,
+            "Every namespace without a tenant may serve <host>, so each can take the others' traffic.",
+            "Give the host to the tenant of one namespace."),
+    SECRETS_GENERATED(
+            Form.WARNING,
+            RunbookEntry.ACCESS_TOO_WIDE,
+            "<file> has a secretGenerator, whose values cannot be sealed.",
+            "Write those Secrets as manifests."),
+    NO_AUTHORIZER(
+            Form.ALERT,
+            RunbookEntry.ACCESS_TOO_WIDE,
+            "Kafka checks no permissions, so the agent can read and write every topic.",
+            "Give the brokers an authorizer."),
+    AGENT_USER_NOT_TRIED(
+            Form.WARNING,
+            RunbookEntry.ACCESS_TOO_WIDE,
+            "The agent's user could not be tried from here at <servers> (<cause>).",
+            "Make sure that it has only the permissions that `qonnect acls agent` prints."),
+    AGENT_CERTIFICATE_EXPIRES(
+            Form.WARNING,
+            RunbookEntry.NOT_LET_IN,
+            "The agent gets a copy of its certificate, which is valid until <time>.",
+            "Before then, invite <cluster> with --renew and the renewed certificate."),
+    AGENT_PASSWORD_LOST(
+            Form.WARNING,
+            RunbookEntry.NOT_LET_IN,
+            "the Kafka user <user> has a new password, which no agent knows.",
+            "Invite the cluster again."),
     AGENT_REACHES_KAFKA(
             Form.ADVICE,
             RunbookEntry.CLUSTER_REVOKED,

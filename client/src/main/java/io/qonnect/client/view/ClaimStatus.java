@@ -93,8 +93,7 @@ public record ClaimStatus(
     }
 
     private static List<ClaimStatus> inUse(FederationView view, AppKey application) {
-        ApplicationSpec spec =
-                PublishWarnings.currentSpec(application, view.wishes()).orElse(null);
+        ApplicationSpec spec = CurrentSpec.of(application, view.wishes()).orElse(null);
         Decision decision = view.decisionState().decision(application).orElse(null);
         if (spec == null || decision == null) {
             return List.of();

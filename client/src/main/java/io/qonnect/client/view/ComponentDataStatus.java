@@ -185,8 +185,7 @@ public record ComponentDataStatus(
     }
 
     private static Optional<ComponentSpec> spec(FederationView view, ComponentKey key) {
-        return PublishWarnings.currentSpec(key.application(), view.wishes())
-                .flatMap(spec -> spec.component(key.component()));
+        return CurrentSpec.of(key.application(), view.wishes()).flatMap(spec -> spec.component(key.component()));
     }
 
     private static Optional<DataReport> confirmedReport(FederationView view, ComponentKey key, @Nullable Copy copy) {
@@ -232,8 +231,8 @@ public record ComponentDataStatus(
     /** Whether a component's filters rule out its home, and the lead has neither begun a move nor said why it cannot. */
     static boolean awaitsMove(FederationView view, ComponentStatus component) {
         ComponentDataStatus data = component.data();
-        ApplicationSpec spec = PublishWarnings.currentSpec(component.application(), view.wishes())
-                .orElse(null);
+        ApplicationSpec spec =
+                CurrentSpec.of(component.application(), view.wishes()).orElse(null);
         ClusterProfile home = data == null ? null : view.profiles().get(data.home());
         return data != null
                 && data.move() == null

@@ -306,7 +306,7 @@ public record ComponentStatus(
         ComponentKey key = application.component(name);
         ComponentProgress progress = progress(view, key);
         SpreadProgress spread = progress.spread();
-        String across = PublishWarnings.currentSpec(application, view.wishes())
+        String across = CurrentSpec.of(application, view.wishes())
                 .flatMap(spec -> ComponentProgress.spreadOf(spec, name))
                 .map(Spread::across)
                 .orElse(null);

@@ -56,7 +56,7 @@ public final class DataWarnings {
         List<Warning> remarks = new ArrayList<>(PublishWarnings.ofExpiringClaims(application, spec, view));
         StaleStartFinder starts = new StaleStartFinder(application, spec, view);
         List<Warning> warnings = new ArrayList<>(starts.ofUnmanagedClaims(keptVersions));
-        PublishWarnings.currentSpec(application, view.wishes()).ifPresent(inForce -> {
+        CurrentSpec.of(application, view.wishes()).ifPresent(inForce -> {
             remarks.addAll(ofChange(inForce, spec));
             view.decisionState()
                     .decision(application)
@@ -82,7 +82,7 @@ public final class DataWarnings {
         List<Warning> warnings = new ArrayList<>();
         view.decisionState()
                 .decisions()
-                .forEach((application, decision) -> PublishWarnings.currentSpec(application, view.wishes()).stream()
+                .forEach((application, decision) -> CurrentSpec.of(application, view.wishes()).stream()
                         .flatMap(spec -> spec.components().stream())
                         .filter(component -> cluster.equals(decision.homes().get(component.name())))
                         .flatMap(component -> risks.warnings(application, component).stream())

@@ -35,7 +35,7 @@ public final class MoveByHandExplainer {
 
     /** Returns the sentences for each component of an application that was moved by hand. */
     public static List<String> ofAll(FederationView view, AppKey application) {
-        return PublishWarnings.currentSpec(application, view.wishes()).stream()
+        return CurrentSpec.of(application, view.wishes()).stream()
                 .flatMap(spec -> spec.movesByHand().keySet().stream())
                 .flatMap(component -> of(view, application, component).stream())
                 .toList();

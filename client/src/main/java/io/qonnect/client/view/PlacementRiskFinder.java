@@ -41,7 +41,7 @@ final class PlacementRiskFinder {
     }
 
     static List<PlacementRisk> of(FederationView view, AppKey application) {
-        return PublishWarnings.currentSpec(application, view.wishes())
+        return CurrentSpec.of(application, view.wishes())
                 .flatMap(spec -> view.decisionState()
                         .decision(application)
                         .map(decision -> new PlacementRiskFinder(view, application, spec, decision).find()))

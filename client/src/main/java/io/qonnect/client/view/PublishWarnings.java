@@ -84,7 +84,7 @@ public final class PublishWarnings {
     static List<Warning> ofExpiringClaims(AppKey application, ApplicationSpec spec, FederationView view) {
         ClaimWarnings wanted = new ClaimWarnings(spec);
         Optional<ClaimWarnings> inForce =
-                currentSpec(application, view.wishes()).map(ClaimWarnings::new);
+                CurrentSpec.of(application, view.wishes()).map(ClaimWarnings::new);
         List<Warning> warnings = new ArrayList<>();
         view.expiringClaims()
                 .forEach((cluster, claims) -> claims.stream()
@@ -103,7 +103,7 @@ public final class PublishWarnings {
      */
     public static List<Warning> ofChange(AppKey application, ApplicationSpec spec, Map<AppKey, Wish> wishes) {
         List<Warning> warnings = new ArrayList<>();
-        currentSpec(application, wishes).ifPresent(before -> {
+        CurrentSpec.of(application, wishes).ifPresent(before -> {
             ofDestroyedClaims(ObjectDeletion.of(before, spec)).ifPresent(warnings::add);
             warnings.addAll(UnroutedCallDetector.ended(before, spec));
             warnings.addAll(SpreadWarnings.ofChange(before, spec));
@@ -123,7 +123,7 @@ public final class PublishWarnings {
      * in place.
      */
     public static List<Warning> ofDeletion(AppKey application, Map<AppKey, Wish> wishes) {
-        List<ObjectDeletion> deletions = currentSpec(application, wishes)
+        List<ObjectDeletion> deletions = CurrentSpec.of(application, wishes)
                 .map(before -> ObjectDeletion.of(before, null))
                 .orElse(List.of());
         List<Warning> warnings = new ArrayList<>();
@@ -136,9 +136,5 @@ public final class PublishWarnings {
             warnings.add(WarningCode.OBJECTS_LEFT.of(kept));
         }
         return warnings;
-    }
-
-    public static Optional<ApplicationSpec> currentSpec(AppKey application, Map<AppKey, Wish> wishes) {
-        return Optional.ofNullable(wishes.get(application)).flatMap(Wish::wanted);
     }
 }

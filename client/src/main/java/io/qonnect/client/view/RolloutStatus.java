@@ -52,7 +52,7 @@ public record RolloutStatus(
 
     /** Returns the roll-out of an application; empty = the application has no spread component. */
     public static Optional<RolloutStatus> of(FederationView view, AppKey application) {
-        RolloutSpec spec = PublishWarnings.currentSpec(application, view.wishes())
+        RolloutSpec spec = CurrentSpec.of(application, view.wishes())
                 .map(ApplicationSpec::rollout)
                 .orElse(null);
         return view.decisionState()

@@ -42,7 +42,7 @@ public final class SiteLossWarnings {
                         .orElse(cluster))
                 .sorted(Comparator.comparing(ClusterAttributes::name))
                 .toList();
-        return PublishWarnings.currentSpec(application, view.wishes())
+        return CurrentSpec.of(application, view.wishes())
                 .map(before -> of(
                         before,
                         after,

@@ -2,8 +2,8 @@ package io.qonnect.client.whatif;
 
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.SiteChanges;
 import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.EntrySplitter;
@@ -46,7 +46,7 @@ public final class ConsumptionEstimator {
 
     /** Returns the clusters of each component of an application that has any. */
     public Map<String, List<String>> places(AppKey application) {
-        return PublishWarnings.currentSpec(application, input.wishes())
+        return CurrentSpec.of(application, input.wishes())
                 .map(spec -> PlacementComparison.places(spec, input.decisions().get(application)))
                 .orElse(Map.of());
     }
@@ -90,7 +90,7 @@ public final class ConsumptionEstimator {
 
     /** Returns the use of each copy that runs pods. */
     private List<EstimatedConsumption> pods(AppKey application, Map<String, List<String>> places) {
-        return PublishWarnings.currentSpec(application, input.wishes()).stream()
+        return CurrentSpec.of(application, input.wishes()).stream()
                 .flatMap(spec -> spec.components().stream())
                 .filter(component -> !EntrySplitter.isSplitOff(component))
                 .flatMap(component -> places.getOrDefault(component.name(), List.of()).stream()
@@ -102,7 +102,7 @@ public final class ConsumptionEstimator {
 
     private EstimatedConsumption traffic(AppKey application, Map<String, List<String>> places) {
         Decision decision = input.decisions().get(application);
-        return sum(PublishWarnings.currentSpec(application, input.wishes()).stream()
+        return sum(CurrentSpec.of(application, input.wishes()).stream()
                 .flatMap(spec -> TrafficFlow.of(spec, decision == null ? List.of() : decision.traffic()).stream())
                 .map(flow -> new EstimatedConsumption(
                         charger.traffic(application, flow, places).money(), null, null))

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.dryrun.simulation.DryRunInput;
-import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.SiteExplainer;
 import io.qonnect.client.view.SlotPlace;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -87,7 +87,7 @@ public record CurrentClusterRanking(
     /** Ranks the clusters; fails with a {@link RequestFailed} if there is no such component. */
     public static CurrentClusterRanking of(DryRunSnapshot state, ComponentKey key, Instant now) {
         DryRunInput dryRunInput = state.situation();
-        ApplicationSpec spec = PublishWarnings.currentSpec(key.application(), dryRunInput.wishes())
+        ApplicationSpec spec = CurrentSpec.of(key.application(), dryRunInput.wishes())
                 .orElseThrow(() -> RequestFailed.refused("There is no application " + key.application() + "."));
         ComponentSpec component = spec.component(key.component())
                 .orElseThrow(

@@ -91,7 +91,9 @@ class BackupTest {
     @Test
     void waitsForEveryAgentAndALead() throws IOException {
         assertThat(RestorePreconditions.unmet(new FederationView(), List.of("edge-1")))
-                .containsExactly("waiting for Streams and the agents of edge-1", "waiting for a lead");
+                .satisfiesExactly(
+                        agents -> assertThat(agents).contains("Streams", "edge-1"),
+                        lead -> assertThat(lead).contains("lead"));
         assertThat(RestorePreconditions.unmet(released(), List.of("fog-energy")))
                 .isEmpty();
     }

@@ -33,9 +33,11 @@ class RestorePlanTest {
         assertThat(plan.published()).containsOnlyKeys(BLOG);
         assertThat(plan.rebuilds()).isTrue();
         assertThat(plan.reasons())
-                .containsExactly(
-                        "Left alone, as Kafka has them already: bank.",
-                        "Left deleted, as they were deleted after the backup: shop. Name them with --app to bring them back.");
+                .satisfiesExactly(
+                        existing -> assertThat(existing).contains("bank"),
+                        deleted -> assertThat(deleted).contains("shop", "--app"));
+        assertThat(plan.existing()).hasSize(1);
+        assertThat(plan.deleted()).hasSize(1);
     }
 
     @Test

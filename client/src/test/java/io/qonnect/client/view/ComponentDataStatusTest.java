@@ -225,15 +225,17 @@ class ComponentDataStatusTest {
         assertThat(move.progress(federation.view(), federation.publication()).sentences())
                 .singleElement()
                 .asString()
-                .contains("All its data is in fog-energy");
+                .endsWith(data().failure());
+        assertThat(data().home()).isEqualTo(HOME);
         assertThat(AppStatus.of(federation.view(), APP).troubles())
                 .singleElement()
                 .asString()
-                .contains("The disk is full");
+                .contains(data().failure(), "disk");
 
         federation.resume().run(30);
-        assertThat(move.progress(federation.view(), federation.publication()).sentences())
-                .containsExactly("db serves on fog-cost");
+        assertThat(move.progress(federation.view(), federation.publication()).outcome())
+                .isEqualTo(Outcome.Done);
+        assertThat(federation.db().cluster()).isEqualTo("fog-cost");
         assertThat(Objects.requireNonNull(federation.decision().choice("db")).why())
                 .singleElement()
                 .asString()

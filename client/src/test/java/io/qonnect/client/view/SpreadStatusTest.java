@@ -255,8 +255,7 @@ class SpreadStatusTest {
         assertThat(site.siteWarning()).map(Warning::code).contains(WarningCode.SITE_DRAINED);
         assertThat(site.canAllBeForgotten()).isTrue();
         assertThatThrownBy(() -> new MoveByHand(LedFleet.APP, "till", "shop-1")
-                        .applyTo(PublishWarnings.currentSpec(
-                                        LedFleet.APP, fleet.view().wishes())
+                        .applyTo(CurrentSpec.of(LedFleet.APP, fleet.view().wishes())
                                 .orElseThrow()))
                 .hasMessageContaining("cannot be moved");
 

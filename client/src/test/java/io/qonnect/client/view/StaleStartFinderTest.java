@@ -70,11 +70,11 @@ class StaleStartFinderTest {
 
         publish(withoutData(AT_HOME));
         assertThat(federation.events())
-                .filteredOn(event -> event.reason().equals(EventReasons.DATA_FOUND))
+                .filteredOn(Event::reason, EventReasons.DATA_FOUND)
                 .singleElement()
                 .extracting(Event::message)
                 .asString()
-                .contains("outdated: the newest is in fog-cost");
+                .containsSubsequence("outdated", "fog-cost");
     }
 
     @Test

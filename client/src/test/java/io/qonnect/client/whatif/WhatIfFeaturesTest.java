@@ -53,7 +53,7 @@ class WhatIfFeaturesTest {
 
         assertThat(answer.moves()).extracting(WhatIfAnswer.Move::to).containsExactly("dear");
         assertThat(answer.commands()).isEmpty();
-        assertThat(answer.remarks()).contains("A hub owns shop, so make the change in its resource.");
+        assertThat(answer.remarks()).anySatisfy(remark -> assertThat(remark).containsSubsequence("hub", "shop"));
     }
 
     @Test

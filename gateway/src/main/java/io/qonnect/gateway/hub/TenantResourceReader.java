@@ -3,7 +3,8 @@ package io.qonnect.gateway.hub;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
-import io.qonnect.admission.tenant.TenantWarningCheck;
+import io.qonnect.client.change.TenantWarnings;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TenantLimitPredictor;
 import io.qonnect.gateway.model.FederationModel;
@@ -31,10 +32,10 @@ final class TenantResourceReader {
     /** Returns the probable mistakes in a tenant. No other tenant is named, since a team may be allowed to read its own. */
     static List<String> warnings(Tenant tenant, FederationModel model) {
         return model
-                .read(state -> TenantWarningCheck.warnings(
-                        tenant, state.view().clusters().values(), state.view().tenants()))
+                .read(state -> TenantWarnings.of(
+                        tenant, state.view().clusters().values(), state.view().tenants(), false))
                 .stream()
-                .map(TenantWarningCheck.Warning::sentence)
+                .map(Warning::message)
                 .toList();
     }
 

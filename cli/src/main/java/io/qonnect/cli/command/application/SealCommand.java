@@ -4,6 +4,7 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.seal.SecretsFileSet;
 import io.qonnect.client.seal.SecretsFileSet.Member;
 import io.qonnect.kb.name.DnsLabel;
@@ -86,11 +87,7 @@ public final class SealCommand extends BaseCommand {
         List<Member> all = SecretsFileSet.read(files, namespace, System.in);
         all.stream()
                 .filter(file -> file.content().generatesSecrets())
-                .forEach(
-                        file -> console()
-                                .message(
-                                        "Warning: " + file.name()
-                                                + " has a secretGenerator, whose values cannot be sealed. Write those Secrets as manifests."));
+                .forEach(file -> console().message(WarningCode.SECRETS_GENERATED.of(file.name())));
         List<Member> clear = all.stream()
                 .filter(file -> !file.content().clearValues().isEmpty())
                 .toList();

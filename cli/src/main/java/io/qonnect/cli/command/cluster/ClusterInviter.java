@@ -7,6 +7,8 @@ import io.qonnect.client.kafka.AgentUserCheck;
 import io.qonnect.client.kafka.AgentUserCreator;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.view.FederationView;
 import io.qonnect.client.view.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
@@ -48,7 +50,7 @@ final class ClusterInviter {
     private final @Nullable AgentUserCreator users;
     private final Map<String, String> security;
     private final InvitationRecord.Offer offer;
-    private final List<String> warnings = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
     private AgentUserCreator.Existing existing = new AgentUserCreator.Existing(false, Set.of());
 
     private ClusterInviter(InviteOptions options, ConnectionOptions connection, String cluster) {
@@ -73,9 +75,7 @@ final class ClusterInviter {
         InvitationRecord.Offer plain =
                 new InvitationRecord.Offer(options.lifetime().toSeconds(), agentServers, null);
         offer = security.isEmpty() ? plain : seal(plain);
-        certificateEnd()
-                .ifPresent(end -> warnings.add("The agent gets a copy of its certificate, which is valid until " + end
-                        + ". Before then, invite " + cluster + " with --renew and the renewed certificate."));
+        certificateEnd().ifPresent(end -> warnings.add(WarningCode.AGENT_CERTIFICATE_EXPIRES.of(end, cluster)));
     }
 
     /**
@@ -175,7 +175,7 @@ final class ClusterInviter {
         if (users != null) {
             createUser(users, console);
         }
-        warnings.forEach(warning -> console.message("Warning: " + warning));
+        warnings.forEach(console::message);
         console.message("Run this line as an administrator of " + token.cluster() + ". It works once, until "
                 + expires.truncatedTo(ChronoUnit.SECONDS) + "; keep it secret till then.");
         console.data(AgentInstallLine.of(token.expiringAt(expires), options.chart, registration.connectivityOrNone()));
@@ -188,8 +188,7 @@ final class ClusterInviter {
         } catch (RequestFailed unfit) {
             creator.undo(existing);
             if (existing.hasPassword()) {
-                console.message("Warning: the Kafka user " + token.cluster()
-                        + " has a new password, which no agent knows. Invite the cluster again.");
+                console.message(WarningCode.AGENT_PASSWORD_LOST.of(token.cluster()));
             }
             throw unfit;
         }

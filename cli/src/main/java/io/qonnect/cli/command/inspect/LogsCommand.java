@@ -12,8 +12,8 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ApplicationLookup;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.ViewTopic;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
@@ -160,7 +160,7 @@ public final class LogsCommand extends BaseCommand {
     private List<String> linesOfApplication(FederationView view, String text) {
         ApplicationName.Target target = namespace.parse(text, component).toRead(view);
         AppKey key = target.application();
-        ApplicationSpec spec = PublishWarnings.currentSpec(key, view.wishes())
+        ApplicationSpec spec = CurrentSpec.of(key, view.wishes())
                 .orElseThrow(() -> RequestFailed.notAccepted("There is no process, application or pod "
                         + SafeText.quoted(text) + ". "
                         + ApplicationLookup.elsewhere(view, key)

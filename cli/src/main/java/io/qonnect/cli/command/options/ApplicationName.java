@@ -1,8 +1,8 @@
 package io.qonnect.cli.command.options;
 
 import io.qonnect.client.view.ApplicationLookup;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ public final class ApplicationName {
                 .toList();
         return known.stream()
                 .filter(target -> target.component() == null
-                        || PublishWarnings.currentSpec(target.application(), view.wishes())
+                        || CurrentSpec.of(target.application(), view.wishes())
                                 .flatMap(spec ->
                                         Optional.ofNullable(target.component()).flatMap(spec::component))
                                 .isPresent())

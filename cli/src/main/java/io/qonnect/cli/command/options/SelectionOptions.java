@@ -4,8 +4,8 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.view.ApplicationLookup;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.PublishWarnings;
 import io.qonnect.client.view.ViewTopic;
 import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.application.ApplicationSpec;
@@ -94,7 +94,7 @@ public final class SelectionOptions {
     }
 
     public static Map<String, String> labels(FederationView view, AppKey application) {
-        return PublishWarnings.currentSpec(application, view.wishes())
+        return CurrentSpec.of(application, view.wishes())
                 .map(ApplicationSpec::labels)
                 .orElse(Map.of());
     }

@@ -5,7 +5,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.dryrun.DryRunSnapshot;
 import io.qonnect.client.publish.ClusterRegistrationEditor;
 import io.qonnect.client.view.ClusterDrainStatus;
-import io.qonnect.client.view.PublishWarnings;
+import io.qonnect.client.view.CurrentSpec;
 import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.client.whatif.WhatIfEvaluator;
 import io.qonnect.client.whatif.WhatIfQuestion;
@@ -186,7 +186,7 @@ public final class WhatIfAccuracyBenchmark implements AutoCloseable {
             Map<Objective, Double> wanted = new TreeMap<>();
             weights.weights().forEach((objective, weight) -> wanted.put(new Objective(objective), weight));
             ApplicationSpec spec =
-                    PublishWarnings.currentSpec(key, federation.view().wishes()).orElseThrow();
+                    CurrentSpec.of(key, federation.view().wishes()).orElseThrow();
             publish(key, Json.bytes(ApplicationExporter.document(key, spec, wanted)));
         }
     }

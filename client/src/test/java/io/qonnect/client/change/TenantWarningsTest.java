@@ -1,7 +1,9 @@
-package io.qonnect.admission.tenant;
+package io.qonnect.client.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.tenant.Tenant;
 import java.util.List;
 import java.util.Map;
@@ -9,15 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class TenantWarningCheckTest {
+class TenantWarningsTest {
     private static Tenant serving(String name, String host, boolean deleted) {
         return Tenant.builder(name, 1).deleted(deleted).hosts(List.of(host)).build();
     }
 
-    private static List<String> warnings(Tenant tenant, Tenant stored) {
-        return TenantWarningCheck.warnings(tenant, List.of(), Map.of(stored.namespace(), stored)).stream()
-                .map(TenantWarningCheck.Warning::sentenceForOperators)
-                .toList();
+    private static List<Warning> warnings(Tenant tenant, Tenant stored) {
+        return TenantWarnings.of(tenant, List.of(), Map.of(stored.namespace(), stored), true);
     }
 
     @ParameterizedTest
@@ -33,7 +33,7 @@ class TenantWarningCheckTest {
     void findsOverlappingHostsInBothDirections(String one, String other, int expected) {
         assertThat(warnings(serving("shop", one, false), serving("bank", other, false)))
                 .hasSize(expected)
-                .allMatch(line -> line.contains("bank has " + other));
+                .allMatch(WarningCode.HOST_OVERLAPS.of(one, "bank", other)::equals);
         assertThat(warnings(serving("shop", other, false), serving("bank", one, false)))
                 .hasSize(expected);
     }
@@ -48,6 +48,16 @@ class TenantWarningCheckTest {
     @Test
     void saysThatNamespacesShareTheHostsOfTheDefault() {
         Tenant fallback = serving(Tenant.DEFAULT, "a.org", false);
-        assertThat(warnings(fallback, fallback)).singleElement().asString().startsWith("Every namespace");
+        assertThat(warnings(fallback, fallback)).containsExactly(WarningCode.HOST_OF_DEFAULT_TENANT.of("a.org"));
+    }
+
+    @Test
+    void hidesTheOtherTenantFromATeam() {
+        Map<String, Tenant> tenants = Map.of("bank", serving("bank", "pay.a.org", false));
+
+        assertThat(Warning.texts(TenantWarnings.of(serving("shop", "*.a.org", false), List.of(), tenants, false)))
+                .singleElement()
+                .asString()
+                .doesNotContain("bank", "pay");
     }
 }

@@ -1,5 +1,7 @@
-package io.qonnect.admission.tenant;
+package io.qonnect.client.change;
 
+import io.qonnect.client.reason.Warning;
+import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.problem.DidYouMean;
 import io.qonnect.kb.tenant.Tenant;
@@ -9,35 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what is probably a mistake in a valid tenant. Nothing is refused for it, since a cluster may join later and two
  * teams may share a host on purpose.
  */
-public final class TenantWarningCheck {
+public final class TenantWarnings {
     private static final int MAX_WARNINGS = 20;
 
-    /**
-     * One probable mistake.
-     *
-     * @param neighbour the other tenant and its host, for readers who may see all tenants; null = none is involved
-     */
-    public record Warning(String sentence, @Nullable String neighbour) {
-        public String sentenceForOperators() {
-            return neighbour == null ? sentence : sentence + " " + neighbour;
-        }
-    }
-
-    private TenantWarningCheck() {}
+    private TenantWarnings() {}
 
     /**
      * Returns the first warnings about a tenant.
      *
      * @param tenants the newest record of each tenant
+     * @param namesOthers whether the reader may learn the names and hosts of other tenants
      */
-    public static List<Warning> warnings(
-            Tenant tenant, Collection<ClusterRegistration> clusters, Map<String, Tenant> tenants) {
+    public static List<Warning> of(
+            Tenant tenant, Collection<ClusterRegistration> clusters, Map<String, Tenant> tenants, boolean namesOthers) {
         List<String> members = clusters.stream()
                 .filter(cluster -> !cluster.forgotten())
                 .map(ClusterRegistration::name)
@@ -46,35 +37,29 @@ public final class TenantWarningCheck {
                         tenant.clusters().stream()
                                 .filter(name -> !members.contains(name))
                                 .map(name -> unknownCluster(name, members)),
-                        tenant.hosts().stream().flatMap(host -> sharedHost(tenant, host, tenants).stream()))
+                        tenant.hosts().stream()
+                                .flatMap(host -> sharedHost(tenant, host, tenants, namesOthers).stream()))
                 .limit(MAX_WARNINGS)
                 .toList();
     }
 
     private static Warning unknownCluster(String name, List<String> members) {
-        return new Warning(
-                "No cluster is named \"" + name + "\", so nothing is placed there."
-                        + DidYouMean.nearest(name, members)
-                                .map(near -> " Did you mean \"" + near + "\"?")
-                                .orElse(""),
-                null);
+        return WarningCode.TENANT_CLUSTER_UNKNOWN.of(
+                name, DidYouMean.nearest(name, members).orElse(""));
     }
 
-    private static Optional<Warning> sharedHost(Tenant tenant, String host, Map<String, Tenant> tenants) {
+    private static Optional<Warning> sharedHost(
+            Tenant tenant, String host, Map<String, Tenant> tenants, boolean namesOthers) {
         return TenantResolver.allDeclared(tenants)
                 .filter(other -> !other.namespace().equals(tenant.namespace()))
                 .flatMap(other -> other.hosts().stream()
                         .filter(theirs -> overlap(host, theirs))
-                        .map(theirs -> new Warning(
-                                "The host " + host
-                                        + " overlaps with a host of another tenant, so either can take the other's traffic.",
-                                "The tenant " + other.namespace() + " has " + theirs + ".")))
+                        .map(theirs -> namesOthers
+                                ? WarningCode.HOST_OVERLAPS.of(host, other.namespace(), theirs)
+                                : WarningCode.HOST_OVERLAPS.of(host, "", "")))
                 .findFirst()
                 .or(() -> tenant.namespace().equals(Tenant.DEFAULT)
-                        ? Optional.of(new Warning(
-                                "Every namespace without a tenant may serve " + host
-                                        + ", so each can take the others' traffic.",
-                                null))
+                        ? Optional.of(WarningCode.HOST_OF_DEFAULT_TENANT.of(host))
                         : Optional.empty());
     }
 
