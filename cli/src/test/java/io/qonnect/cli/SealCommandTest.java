@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.seal.SecretsFileSet;
+import io.qonnect.client.changes.seal.SecretsFileSet;
 import io.qonnect.kb.seal.Keyring;
 import java.io.IOException;
 import java.io.InputStream;

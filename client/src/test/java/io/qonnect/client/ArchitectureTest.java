@@ -1,6 +1,7 @@
 package io.qonnect.client;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -15,11 +16,49 @@ class ArchitectureTest {
             .importPackages("io.qonnect.client");
 
     @Test
+    void layersUseOnlyThoseBelowThem() {
+        layeredArchitecture()
+                .consideringOnlyDependenciesInLayers()
+                .ensureAllClassesAreContainedInArchitecture()
+                .layer("adapters")
+                .definedBy("..client.kafka..", "..client.etcd..", "..client.context..")
+                .layer("analysis")
+                .definedBy("..client.analysis..")
+                .layer("admin")
+                .definedBy("..client.admin..")
+                .layer("changes")
+                .definedBy("..client.changes..")
+                .layer("status")
+                .definedBy("..client.status..")
+                .layer("store")
+                .definedBy("..client.store..")
+                .layer("basics")
+                .definedBy("io.qonnect.client", "..client.reason..", "..client.text..", "..client.select..")
+                .whereLayer("adapters")
+                .mayNotBeAccessedByAnyLayer()
+                .whereLayer("admin")
+                .mayOnlyAccessLayers("changes", "status", "store", "basics")
+                .whereLayer("changes")
+                .mayOnlyAccessLayers("status", "store", "basics")
+                .whereLayer("status")
+                .mayOnlyAccessLayers("store", "basics")
+                .whereLayer("store")
+                .mayOnlyAccessLayers("basics")
+                .whereLayer("basics")
+                .mayNotAccessAnyLayer()
+                .check(CLASSES);
+    }
+
+    @Test
     void viewsHaveNoSideEffects() {
         noClasses()
                 .that()
                 .resideInAnyPackage(
-                        "io.qonnect.client.view..", "io.qonnect.client.text..", "io.qonnect.client.doctor..")
+                        "io.qonnect.client.store",
+                        "io.qonnect.client.status..",
+                        "io.qonnect.client.changes.warning..",
+                        "io.qonnect.client.text..",
+                        "io.qonnect.client.analysis.doctor..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache.kafka..", "java.io..", "java.nio.file..", "java.net..", "org.slf4j..")

@@ -57,7 +57,11 @@ class PackageCycleTest {
 
     /** Covers the subpackages too. A nested class counts as part of its top-level class. */
     @ParameterizedTest
-    @CsvSource({"agent-sidecar, io.qonnect.agent.loop", "testbed, io.qonnect.testbed.simulation"})
+    @CsvSource({
+        "agent-sidecar, io.qonnect.agent.loop",
+        "client, io.qonnect.client",
+        "testbed, io.qonnect.testbed.simulation"
+    })
     void noCycleHasMoreThanFiveClasses(String module, String root) {
         Map<String, Set<String>> uses = dependencies(module, UnaryOperator.identity());
         List<String> classes = uses.keySet().stream()

@@ -1,14 +1,14 @@
 package io.qonnect.cli.access;
 
-import io.qonnect.client.change.ChangeAccess;
-import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.source.LatestReadings;
-import io.qonnect.client.versions.ApplicationVersionCollector;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.ViewFeed;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
+import io.qonnect.client.changes.ChangeAccess;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.sources.LatestReadings;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.ViewFeed;
+import io.qonnect.client.store.Visibility;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.versions.ApplicationVersionCollector;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.advice.Advice;
-import io.qonnect.client.advice.AdviceReport;
+import io.qonnect.client.analysis.advice.Advice;
+import io.qonnect.client.analysis.advice.AdviceReport;
 import io.qonnect.client.text.DisplayFormatter;
 import java.util.List;
 import java.util.stream.Collectors;

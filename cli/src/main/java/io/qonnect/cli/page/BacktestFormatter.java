@@ -2,8 +2,8 @@ package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Sparkline;
 import io.qonnect.cli.render.Table;
-import io.qonnect.client.backtest.Backtest;
-import io.qonnect.client.backtest.YearlyResult;
+import io.qonnect.client.analysis.backtest.Backtest;
+import io.qonnect.client.analysis.backtest.YearlyResult;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
+import io.qonnect.client.status.ClusterStatus;
+import io.qonnect.client.status.component.ClaimStatus;
+import io.qonnect.client.status.progress.ClusterDrainStatus;
+import io.qonnect.client.status.progress.VisibleDrainProgress;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.NetworkView;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ClaimStatus;
-import io.qonnect.client.view.ClusterDrainStatus;
-import io.qonnect.client.view.ClusterStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.NetworkView;
-import io.qonnect.client.view.VisibleDrainProgress;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.report.NetworkReport;

@@ -1,12 +1,12 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.client.status.component.ComponentDataStatus;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.component.ComponentStatus.CopyStatus;
+import io.qonnect.client.status.component.SlotSentences;
+import io.qonnect.client.status.component.SlotStatus;
+import io.qonnect.client.status.component.SpreadStatus;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ComponentDataStatus;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.ComponentStatus.CopyStatus;
-import io.qonnect.client.view.SlotSentences;
-import io.qonnect.client.view.SlotStatus;
-import io.qonnect.client.view.SpreadStatus;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.planner.status.SlotState;

@@ -1,6 +1,6 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.event.Event;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,9 +1,9 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.Finding;
-import io.qonnect.client.doctor.Finding.Level;
-import io.qonnect.client.doctor.Harm;
+import io.qonnect.client.analysis.doctor.Diagnosis;
+import io.qonnect.client.analysis.doctor.Finding;
+import io.qonnect.client.analysis.doctor.Finding.Level;
+import io.qonnect.client.analysis.doctor.Harm;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.text.DisplayFormatter;
 import java.util.List;

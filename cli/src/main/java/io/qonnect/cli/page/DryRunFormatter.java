@@ -2,12 +2,12 @@ package io.qonnect.cli.page;
 
 import io.qonnect.admission.change.ObjectDeletion;
 import io.qonnect.cli.render.Table;
+import io.qonnect.client.changes.dryrun.DryRunResult;
+import io.qonnect.client.changes.dryrun.DryRunResult.Place;
+import io.qonnect.client.changes.dryrun.SiteChanges;
+import io.qonnect.client.changes.dryrun.WavePlan;
+import io.qonnect.client.status.explain.AppExplanation.ComponentExplanation;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.AppExplanation.ComponentExplanation;
-import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.DryRunResult.Place;
-import io.qonnect.client.view.SiteChanges;
-import io.qonnect.client.view.WavePlan;
 import io.qonnect.kb.name.AppKey;
 import java.util.LinkedHashMap;
 import java.util.List;

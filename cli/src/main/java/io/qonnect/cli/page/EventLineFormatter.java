@@ -1,7 +1,7 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.event.Event;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

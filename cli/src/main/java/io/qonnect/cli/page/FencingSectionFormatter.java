@@ -1,6 +1,6 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;

@@ -1,12 +1,12 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.health.Activity;
-import io.qonnect.client.health.Health;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.ClusterStatus;
+import io.qonnect.client.status.component.Activity;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.component.Health;
+import io.qonnect.client.store.MoveCollector;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ClusterStatus;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.MoveCollector;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.planner.status.HealthCause;
 import io.qonnect.planner.status.HealthStatus;

@@ -1,8 +1,8 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
+import io.qonnect.client.status.ClusterStatus;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ClusterStatus;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodePool;

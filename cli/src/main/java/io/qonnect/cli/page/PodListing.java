@@ -3,8 +3,8 @@ package io.qonnect.cli.page;
 import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
-import io.qonnect.client.pods.CopyContents;
-import io.qonnect.client.pods.PodStatus;
+import io.qonnect.client.status.pods.CopyContents;
+import io.qonnect.client.status.pods.PodStatus;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.problem.SafeText;

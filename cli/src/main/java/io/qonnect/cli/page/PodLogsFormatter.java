@@ -1,10 +1,10 @@
 package io.qonnect.cli.page;
 
-import io.qonnect.client.pods.CopyContents;
-import io.qonnect.client.pods.PodStatus;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.pods.CopyContents;
+import io.qonnect.client.status.pods.PodStatus;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;

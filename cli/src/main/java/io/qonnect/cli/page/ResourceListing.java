@@ -1,7 +1,7 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
-import io.qonnect.client.history.Savings;
+import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
 import io.qonnect.kb.decision.MoveCause;

@@ -1,9 +1,9 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
-import io.qonnect.client.history.MonthlyRate;
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.history.SavingsMonth;
+import io.qonnect.client.store.usage.MonthlyRate;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.usage.SavingsMonth;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
 import io.qonnect.kb.history.EstimatedConsumption;

@@ -1,11 +1,11 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
+import io.qonnect.client.status.calls.ServiceCallLister;
+import io.qonnect.client.status.calls.ServiceCallLister.Call;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.NetworkView;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.NetworkView;
-import io.qonnect.client.view.ServiceCallLister;
-import io.qonnect.client.view.ServiceCallLister.Call;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

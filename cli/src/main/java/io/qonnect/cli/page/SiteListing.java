@@ -4,9 +4,9 @@ import static io.qonnect.cli.page.ResourceListing.column;
 import static io.qonnect.cli.page.ResourceListing.wide;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.component.SlotStatus;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.SlotStatus;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.status.SlotState;
 import java.time.temporal.ChronoUnit;

@@ -1,12 +1,12 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.component.RolloutStatus;
+import io.qonnect.client.status.component.SlotSentences;
+import io.qonnect.client.status.component.SpreadStatus;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.RolloutStatus;
-import io.qonnect.client.view.SlotSentences;
-import io.qonnect.client.view.SpreadStatus;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.RolloutSpec;

@@ -3,9 +3,9 @@ package io.qonnect.cli.page;
 import static io.qonnect.cli.page.ResourceListing.column;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.qonnect.client.status.ClusterStatus;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ClusterStatus;
-import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.text.QualifiedNames;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;

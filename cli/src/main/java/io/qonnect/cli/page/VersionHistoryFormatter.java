@@ -1,7 +1,7 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
-import io.qonnect.client.versions.HistoryEntry;
+import io.qonnect.client.store.versions.HistoryEntry;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
+import io.qonnect.client.analysis.whatif.ConsumptionEstimator;
+import io.qonnect.client.analysis.whatif.WhatIfAnswer;
+import io.qonnect.client.changes.dryrun.SiteChanges;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
-import io.qonnect.client.view.SiteChanges;
-import io.qonnect.client.whatif.ConsumptionEstimator;
-import io.qonnect.client.whatif.WhatIfAnswer;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import java.util.LinkedHashMap;

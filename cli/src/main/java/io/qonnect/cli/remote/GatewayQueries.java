@@ -1,7 +1,7 @@
 package io.qonnect.cli.remote;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.helm.HelmTargetCluster;
+import io.qonnect.client.changes.input.helm.HelmTargetCluster;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.seal.SealingStatus;
 import java.net.URLEncoder;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.cli.Main;
-import io.qonnect.client.publish.ApplicationFileReader;
-import io.qonnect.client.publish.ApplicationFileReader.PreparedApplication;
+import io.qonnect.client.changes.input.ApplicationFileReader;
+import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
 import io.qonnect.kb.problem.ReadResult;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,9 +2,9 @@ package io.qonnect.cli.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.advice.Advice;
-import io.qonnect.client.advice.AdviceReport;
-import io.qonnect.client.whatif.WhatIfAnswer;
+import io.qonnect.client.analysis.advice.Advice;
+import io.qonnect.client.analysis.advice.AdviceReport;
+import io.qonnect.client.analysis.whatif.WhatIfAnswer;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;

@@ -3,11 +3,11 @@ package io.qonnect.cli.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.ServiceCallLister;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.calls.ServiceCallLister;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Spread;

@@ -2,7 +2,7 @@ package io.qonnect.cli.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.ClusterStatus;
+import io.qonnect.client.status.ClusterStatus;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.CarbonKind;
 import io.qonnect.kb.cluster.Fact;

@@ -2,9 +2,9 @@ package io.qonnect.cli.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.ClusterStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.ClusterStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Tier;

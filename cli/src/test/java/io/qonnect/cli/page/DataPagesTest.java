@@ -3,9 +3,9 @@ package io.qonnect.cli.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.view.AppExplanation;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.explain.AppExplanation;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.DataSpec;
 import io.qonnect.kb.application.Wish;

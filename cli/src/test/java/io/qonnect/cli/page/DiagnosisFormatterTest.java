@@ -2,9 +2,9 @@ package io.qonnect.cli.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.Finding;
-import io.qonnect.client.doctor.Harm;
+import io.qonnect.client.analysis.doctor.Diagnosis;
+import io.qonnect.client.analysis.doctor.Finding;
+import io.qonnect.client.analysis.doctor.Harm;
 import io.qonnect.client.reason.RunbookEntry;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,7 +2,7 @@ package io.qonnect.cli.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.DryRunResult;
+import io.qonnect.client.changes.dryrun.DryRunResult;
 import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.ClusterChoice;

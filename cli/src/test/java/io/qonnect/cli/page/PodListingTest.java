@@ -3,10 +3,10 @@ package io.qonnect.cli.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.pods.CopyContents;
-import io.qonnect.client.pods.PodStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.pods.CopyContents;
+import io.qonnect.client.status.pods.PodStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;

@@ -3,10 +3,10 @@ package io.qonnect.cli.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.history.SavingsAggregator;
+import io.qonnect.client.store.TopicRecord;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.usage.SavingsAggregator;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.TopicRecord;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package io.qonnect.cli.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.pods.CopyContents;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.pods.CopyContents;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;

@@ -2,11 +2,11 @@ package io.qonnect.cli.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.AppExplanation;
-import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.SiteChanges;
-import io.qonnect.client.view.WavePlan;
-import io.qonnect.client.whatif.WhatIfAnswer;
+import io.qonnect.client.analysis.whatif.WhatIfAnswer;
+import io.qonnect.client.changes.dryrun.DryRunResult;
+import io.qonnect.client.changes.dryrun.SiteChanges;
+import io.qonnect.client.changes.dryrun.WavePlan;
+import io.qonnect.client.status.explain.AppExplanation;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;

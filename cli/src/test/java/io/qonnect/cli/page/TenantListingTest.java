@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationReader;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TenantStatus;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.TenantStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.kb.topic.Topics;

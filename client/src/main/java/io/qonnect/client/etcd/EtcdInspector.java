@@ -3,7 +3,7 @@ package io.qonnect.client.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.doctor.DiagnosisInput;
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
 import io.qonnect.connections.etcd.LeaderElectionKeys;
 import io.qonnect.kb.record.Json;
 import java.nio.charset.StandardCharsets;

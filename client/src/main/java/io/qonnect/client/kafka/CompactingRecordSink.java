@@ -1,6 +1,6 @@
 package io.qonnect.client.kafka;
 
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.topic.Topics;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.qonnect.client.kafka;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
-import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.changes.UserChangeWriter;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.event.Event;

@@ -1,6 +1,6 @@
 package io.qonnect.client.kafka;
 
-import io.qonnect.client.doctor.DiagnosisInput;
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
 import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.TopicAdmin;

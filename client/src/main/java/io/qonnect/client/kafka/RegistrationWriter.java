@@ -1,9 +1,9 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.ClusterRegistrationEditor;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.changes.input.ClusterRegistrationEditor;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.record.ChangeHeaders;

@@ -1,6 +1,6 @@
 package io.qonnect.client.kafka;
 
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.kb.topic.Topics;

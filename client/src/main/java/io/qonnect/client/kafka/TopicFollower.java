@@ -1,8 +1,8 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.view.TopicRecord;
-import io.qonnect.client.view.ViewFeed;
+import io.qonnect.client.store.TopicRecord;
+import io.qonnect.client.store.ViewFeed;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.PartitionRewinder;
 import io.qonnect.connections.kafka.topics.SizeLimitedConsumer;

@@ -2,8 +2,8 @@ package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.history.SavingsAggregator;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.usage.SavingsAggregator;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;

@@ -2,7 +2,7 @@ package io.qonnect.client.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.ClusterRegistrationEditor;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.changes.input.ClusterRegistrationEditor;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;

@@ -3,8 +3,8 @@ package io.qonnect.client.kafka;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.LeadTermCollector.Term;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.LeadTermCollector.Term;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.Stamp;

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.access;
 
-import io.qonnect.client.change.Right;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.changes.Right;
+import io.qonnect.client.store.Visibility;
 
 /**
  * What a user may do.

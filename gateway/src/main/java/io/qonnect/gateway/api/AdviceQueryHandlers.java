@@ -1,8 +1,8 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.advice.Advice;
-import io.qonnect.client.advice.AdviceReport;
-import io.qonnect.client.advice.Advisor;
+import io.qonnect.client.analysis.advice.Advice;
+import io.qonnect.client.analysis.advice.AdviceReport;
+import io.qonnect.client.analysis.advice.Advisor;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.publish.helm.HelmTargetCluster;
+import io.qonnect.client.changes.input.helm.HelmTargetCluster;
 import io.qonnect.gateway.model.FederationModel;
 import java.util.List;
 

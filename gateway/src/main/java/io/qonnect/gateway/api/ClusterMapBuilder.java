@@ -2,10 +2,10 @@ package io.qonnect.gateway.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.qonnect.client.health.Health;
-import io.qonnect.client.view.ClusterStatus;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.SlotSentences;
+import io.qonnect.client.status.ClusterStatus;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.component.Health;
+import io.qonnect.client.status.component.SlotSentences;
 import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.AppKey;

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.pods.CopyContents;
-import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.pods.CopyContents;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.Headline;
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.incident.Incident;
-import io.qonnect.client.incident.IncidentFinder;
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.ClusterStatus;
-import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.analysis.doctor.Diagnosis;
+import io.qonnect.client.analysis.doctor.Headline;
+import io.qonnect.client.analysis.incident.Incident;
+import io.qonnect.client.analysis.incident.IncidentFinder;
+import io.qonnect.client.status.ClusterStatus;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.store.usage.Savings;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.model.HistoryModel;

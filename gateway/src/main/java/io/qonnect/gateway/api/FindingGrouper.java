@@ -1,9 +1,9 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.client.doctor.Finding;
-import io.qonnect.client.doctor.Harm;
+import io.qonnect.client.analysis.doctor.Diagnosis;
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
+import io.qonnect.client.analysis.doctor.Finding;
+import io.qonnect.client.analysis.doctor.Harm;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;

@@ -1,15 +1,15 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.change.ChangeAccess;
-import io.qonnect.client.change.ChangeContext;
-import io.qonnect.client.change.RecordPosition;
-import io.qonnect.client.change.Right;
-import io.qonnect.client.change.UserChangeWriter;
-import io.qonnect.client.operation.Operation;
+import io.qonnect.client.changes.ChangeAccess;
+import io.qonnect.client.changes.ChangeContext;
+import io.qonnect.client.changes.RecordPosition;
+import io.qonnect.client.changes.Right;
+import io.qonnect.client.changes.UserChangeWriter;
+import io.qonnect.client.changes.operation.Operation;
 import io.qonnect.client.reason.Warning;
-import io.qonnect.client.versions.ApplicationVersionCollector;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.versions.ApplicationVersionCollector;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.name.AppKey;

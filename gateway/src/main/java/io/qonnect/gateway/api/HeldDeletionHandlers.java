@@ -1,6 +1,6 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.change.HeldDeletions;
+import io.qonnect.client.changes.HeldDeletions;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;

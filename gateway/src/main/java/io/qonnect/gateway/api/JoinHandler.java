@@ -1,6 +1,6 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.changes.UserChangeWriter;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.cluster.ClusterRegistration;

@@ -1,11 +1,11 @@
 package io.qonnect.gateway.api;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.MoveCollector;
-import io.qonnect.client.view.SlotStatus;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.component.SlotStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.MoveCollector;
+import io.qonnect.client.store.usage.Savings;
 import io.qonnect.gateway.model.HistoryModel;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MoveCause;

@@ -1,15 +1,15 @@
 package io.qonnect.gateway.api;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.UserChangeWriter;
-import io.qonnect.client.operation.CordonCluster;
-import io.qonnect.client.operation.OrderOperation;
-import io.qonnect.client.operation.PauseApplication;
-import io.qonnect.client.operation.ResumeApplication;
-import io.qonnect.client.operation.ResumeDeletions;
-import io.qonnect.client.operation.ResumeFailovers;
-import io.qonnect.client.operation.RevokeCluster;
-import io.qonnect.client.operation.UncordonCluster;
+import io.qonnect.client.changes.UserChangeWriter;
+import io.qonnect.client.changes.operation.CordonCluster;
+import io.qonnect.client.changes.operation.OrderOperation;
+import io.qonnect.client.changes.operation.PauseApplication;
+import io.qonnect.client.changes.operation.ResumeApplication;
+import io.qonnect.client.changes.operation.ResumeDeletions;
+import io.qonnect.client.changes.operation.ResumeFailovers;
+import io.qonnect.client.changes.operation.RevokeCluster;
+import io.qonnect.client.changes.operation.UncordonCluster;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.gateway.model.GatewayModels;

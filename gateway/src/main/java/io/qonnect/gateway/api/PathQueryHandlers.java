@@ -1,9 +1,9 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.path.ComponentPath;
-import io.qonnect.client.path.ComponentPathBuilder;
-import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.analysis.path.ComponentPath;
+import io.qonnect.client.analysis.path.ComponentPathBuilder;
+import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.status.component.ComponentStatus;
 import io.qonnect.gateway.model.ClusterMetricHistory;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;

@@ -2,9 +2,9 @@ package io.qonnect.gateway.api;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.history.SavingsMonth;
-import io.qonnect.client.history.UsageHistoryAggregator;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.usage.SavingsMonth;
+import io.qonnect.client.store.usage.UsageHistoryAggregator;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.model.HistoryModel;
 import io.qonnect.kb.history.UsageNotes;

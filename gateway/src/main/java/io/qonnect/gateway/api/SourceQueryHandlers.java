@@ -1,8 +1,8 @@
 package io.qonnect.gateway.api;
 
-import io.qonnect.client.source.ReceivedReading;
-import io.qonnect.client.source.SourceLister;
-import io.qonnect.client.source.SourceStatus;
+import io.qonnect.client.status.sources.ReceivedReading;
+import io.qonnect.client.status.sources.SourceLister;
+import io.qonnect.client.status.sources.SourceStatus;
 import io.qonnect.gateway.model.GatewayModels;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.qonnect.gateway.api;
 
 import io.qonnect.admission.tenant.QuotaUsage;
 import io.qonnect.admission.tenant.TenantCheck;
-import io.qonnect.client.view.TenantStatus;
+import io.qonnect.client.status.TenantStatus;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;

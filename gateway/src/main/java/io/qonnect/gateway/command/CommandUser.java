@@ -1,7 +1,7 @@
 package io.qonnect.gateway.command;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.change.Right;
+import io.qonnect.client.changes.Right;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;

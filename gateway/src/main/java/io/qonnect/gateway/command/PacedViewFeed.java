@@ -1,6 +1,6 @@
 package io.qonnect.gateway.command;
 
-import io.qonnect.client.view.ViewFeed;
+import io.qonnect.client.store.ViewFeed;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,6 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.changes.UserChangeWriter;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;

@@ -1,9 +1,9 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.change.ApplicationChangeService;
-import io.qonnect.client.change.SentChange;
-import io.qonnect.client.change.UserChangeWriter;
-import io.qonnect.client.view.ChangeVerdict;
+import io.qonnect.client.changes.ApplicationChangeService;
+import io.qonnect.client.changes.SentChange;
+import io.qonnect.client.changes.UserChangeWriter;
+import io.qonnect.client.status.progress.ChangeVerdict;
 import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;

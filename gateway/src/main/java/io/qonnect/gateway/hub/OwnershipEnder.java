@@ -1,9 +1,9 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.change.ChangeRequest;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.change.SentChange;
-import io.qonnect.client.publish.StoredSpecReader;
+import io.qonnect.client.changes.ApplicationChange;
+import io.qonnect.client.changes.SentChange;
+import io.qonnect.client.changes.input.StoredSpecReader;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.ChangeHeaders;

@@ -1,13 +1,13 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.change.OwnerRelease;
-import io.qonnect.client.health.Activity;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ChangeVerdict;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.SpreadStatus;
-import io.qonnect.client.view.TenantLimitPredictor;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.TenantLimitPredictor;
+import io.qonnect.client.status.component.Activity;
+import io.qonnect.client.status.component.SpreadStatus;
+import io.qonnect.client.status.progress.ChangeVerdict;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.Visibility;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.VisibleApplication;
 import io.qonnect.kb.application.Wish;

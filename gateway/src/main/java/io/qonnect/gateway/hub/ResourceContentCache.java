@@ -2,8 +2,8 @@ package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.change.CurrentVersion;
-import io.qonnect.client.seal.SealedKeyCheck;
-import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.client.changes.seal.SealedKeyCheck;
+import io.qonnect.client.status.TenantLimitPredictor;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.change.CurrentVersion;
-import io.qonnect.client.view.ChangeVerdict;
+import io.qonnect.client.status.progress.ChangeVerdict;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;

@@ -1,8 +1,8 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.RolloutStatus;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.status.component.RolloutStatus;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.problem.SafeText;
 import io.qonnect.planner.status.HealthCause;

@@ -2,7 +2,7 @@ package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.OwnerRelease;
-import io.qonnect.client.change.ApplicationChange;
+import io.qonnect.client.changes.ApplicationChange;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;

@@ -2,7 +2,7 @@ package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.health.Health;
+import io.qonnect.client.status.component.Health;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.problem.SafeText;

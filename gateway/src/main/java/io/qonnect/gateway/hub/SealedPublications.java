@@ -1,6 +1,6 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.view.ChangeVerdict;
+import io.qonnect.client.status.progress.ChangeVerdict;
 import io.qonnect.gateway.hub.ResourceContentCache.Content;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.kb.application.SealedSpecs;

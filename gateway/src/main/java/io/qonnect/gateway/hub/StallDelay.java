@@ -1,6 +1,6 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.view.AppState;
+import io.qonnect.client.status.component.AppState;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.planner.status.HealthCause;
 import java.time.Duration;

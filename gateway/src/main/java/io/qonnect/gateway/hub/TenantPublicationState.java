@@ -1,8 +1,8 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.tenant.TenantDocumentCodec;
-import io.qonnect.client.change.TenantRefusal;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.changes.TenantRefusal;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.ReadResult;

@@ -1,11 +1,11 @@
 package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.tenant.TenantDocumentCodec;
-import io.qonnect.client.change.ChangeContext;
-import io.qonnect.client.change.UserChangeWriter;
-import io.qonnect.client.operation.DeleteTenant;
-import io.qonnect.client.operation.SetTenant;
-import io.qonnect.client.operation.TenantOperation;
+import io.qonnect.client.changes.ChangeContext;
+import io.qonnect.client.changes.UserChangeWriter;
+import io.qonnect.client.changes.operation.DeleteTenant;
+import io.qonnect.client.changes.operation.SetTenant;
+import io.qonnect.client.changes.operation.TenantOperation;
 import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.gateway.model.FederationModel;

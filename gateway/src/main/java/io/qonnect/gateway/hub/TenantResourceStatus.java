@@ -2,7 +2,7 @@ package io.qonnect.gateway.hub;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.admission.tenant.QuotaUsage;
-import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.client.status.TenantLimitPredictor;
 import io.qonnect.gateway.model.FederationModel;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.tenant.Tenant;

@@ -1,12 +1,12 @@
 package io.qonnect.gateway.kafka;
 
 import io.qonnect.admission.tenant.KeptVersions;
-import io.qonnect.client.doctor.Diagnosis;
-import io.qonnect.client.doctor.DiagnosisInput;
+import io.qonnect.client.analysis.doctor.Diagnosis;
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
 import io.qonnect.client.kafka.KafkaInspector;
-import io.qonnect.client.source.ReceivedReading;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.sources.ReceivedReading;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.model.AdviceUpdater;
 import io.qonnect.gateway.model.ClusterMetricHistory;

@@ -2,7 +2,7 @@ package io.qonnect.gateway.kafka;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.advice.Advisor;
-import io.qonnect.client.dryrun.DryRunSnapshot;
+import io.qonnect.client.analysis.advice.Advisor;
+import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.Visibility;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;

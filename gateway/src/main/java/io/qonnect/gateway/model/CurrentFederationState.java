@@ -1,11 +1,11 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.versions.ApplicationVersionCollector;
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
+import io.qonnect.client.store.Visibility;
+import io.qonnect.client.store.versions.ApplicationVersionCollector;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.invite.InvitationLog;
 import io.qonnect.kb.name.AppKey;

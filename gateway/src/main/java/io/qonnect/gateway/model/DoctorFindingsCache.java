@@ -1,10 +1,10 @@
 package io.qonnect.gateway.model;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.doctor.DiagnosisInput;
-import io.qonnect.client.doctor.Finding;
-import io.qonnect.client.source.ReceivedReading;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
+import io.qonnect.client.analysis.doctor.Finding;
+import io.qonnect.client.status.sources.ReceivedReading;
+import io.qonnect.client.store.FederationView;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.versions.ApplicationVersionCollector;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
+import io.qonnect.client.store.versions.ApplicationVersionCollector;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.qonnect.gateway.model;
 
 import io.qonnect.admission.reading.ReadingParser;
-import io.qonnect.client.history.UsageHistoryAggregator;
-import io.qonnect.client.path.PastValues;
-import io.qonnect.client.source.LatestReadings;
-import io.qonnect.client.source.ReceivedReading;
-import io.qonnect.client.view.TopicRecord;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.analysis.path.PastValues;
+import io.qonnect.client.status.sources.LatestReadings;
+import io.qonnect.client.status.sources.ReceivedReading;
+import io.qonnect.client.store.TopicRecord;
+import io.qonnect.client.store.Visibility;
+import io.qonnect.client.store.usage.UsageHistoryAggregator;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.record.Json;

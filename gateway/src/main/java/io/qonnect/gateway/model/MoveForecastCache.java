@@ -1,8 +1,8 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.dryrun.simulation.DryRunInput;
-import io.qonnect.client.whatif.MoveForecast;
+import io.qonnect.client.analysis.whatif.MoveForecast;
+import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.changes.dryrun.simulation.DryRunInput;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.Decision;

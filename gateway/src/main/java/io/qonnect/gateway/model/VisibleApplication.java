@@ -1,7 +1,7 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ComponentStatus;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.component.ComponentStatus;
 import java.util.List;
 
 /** An application with its components, without anything of the namespaces that its reader may not view. */

@@ -2,7 +2,7 @@ package io.qonnect.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.changes.input.ClusterRegistrationEditor;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.TestLimits;

@@ -3,12 +3,12 @@ package io.qonnect.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.qonnect.client.health.Activity;
-import io.qonnect.client.health.Health;
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.ComponentStatus;
-import io.qonnect.client.view.SlotStatus;
-import io.qonnect.client.view.SpreadStatus;
+import io.qonnect.client.status.component.Activity;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.status.component.ComponentStatus;
+import io.qonnect.client.status.component.Health;
+import io.qonnect.client.status.component.SlotStatus;
+import io.qonnect.client.status.component.SpreadStatus;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.planner.status.SlotState;
 import java.time.Instant;

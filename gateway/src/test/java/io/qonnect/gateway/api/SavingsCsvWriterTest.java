@@ -2,8 +2,8 @@ package io.qonnect.gateway.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.history.SavingsAggregator;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.usage.SavingsAggregator;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;

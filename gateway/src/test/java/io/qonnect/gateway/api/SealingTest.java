@@ -3,7 +3,7 @@ package io.qonnect.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.seal.DocumentSealer;
+import io.qonnect.client.changes.seal.DocumentSealer;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.RecordedGateway;

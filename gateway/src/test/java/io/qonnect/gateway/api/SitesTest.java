@@ -3,7 +3,7 @@ package io.qonnect.gateway.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.status.AppStatus;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.ShopFleet;

@@ -7,10 +7,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.ClusterStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.ClusterStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.Visibility;
 import io.qonnect.gateway.fixture.Documents;
 import io.qonnect.gateway.fixture.Neighbourhood;
 import io.qonnect.gateway.fixture.RecordedGateway;
@@ -40,8 +40,8 @@ class ViewCopyTest {
                                         .noneMatch(access ->
                                                 access.getOrigin().getName().matches(".*copy.*|appendFrom")))
                         .map(field -> field.getName()))
-                // a copy derives the first from its events, and only a copy has the second
-                .containsExactlyInAnyOrder("unchangedSpecs", "untroubled");
+                // a copy derives this field from its events
+                .containsExactly("unchangedSpecs");
     }
 
     /** Whoever adds a class here must see to it that the class says nothing of the hidden namespaces. */

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.admission.tenant.TenantOwnershipCheck;
-import io.qonnect.client.view.TenantLimitPredictor;
+import io.qonnect.client.status.TenantLimitPredictor;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;

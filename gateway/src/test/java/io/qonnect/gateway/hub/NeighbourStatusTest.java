@@ -2,9 +2,9 @@ package io.qonnect.gateway.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.gateway.fixture.Neighbourhood;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;

@@ -2,10 +2,10 @@ package io.qonnect.gateway.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.backup.Backup;
-import io.qonnect.client.change.ApplicationChange;
-import io.qonnect.client.publish.StoredSpecReader;
-import io.qonnect.client.view.AppStatus;
+import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.changes.ApplicationChange;
+import io.qonnect.client.changes.input.StoredSpecReader;
+import io.qonnect.client.status.AppStatus;
 import io.qonnect.gateway.fixture.DataMoves;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.kb.application.Wish;

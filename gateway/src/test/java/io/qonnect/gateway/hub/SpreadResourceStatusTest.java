@@ -3,7 +3,7 @@ package io.qonnect.gateway.hub;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.store.Visibility;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.gateway.fixture.ShopFleet;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.qonnect.gateway.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.doctor.Finding;
+import io.qonnect.client.analysis.doctor.Finding;
 import io.qonnect.client.reason.RunbookEntry;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,11 +3,11 @@ package io.qonnect.gateway.model;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.DerivedStatusCache;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.Visibility;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.DerivedStatusCache;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.Visibility;
 import io.qonnect.gateway.fixture.Neighbourhood;
 import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.kb.decision.DecisionLogReducer;

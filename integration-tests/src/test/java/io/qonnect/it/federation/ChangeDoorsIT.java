@@ -12,7 +12,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.change.ChangeCheck;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.gateway.fixture.ApiClient;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.application.Wish;

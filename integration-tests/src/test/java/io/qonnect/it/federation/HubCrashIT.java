@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.changes.UserChangeWriter;
 import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.ChangeAuthor;
 import io.qonnect.gateway.hub.HubApi;

@@ -4,7 +4,7 @@ import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kafka.Broker;

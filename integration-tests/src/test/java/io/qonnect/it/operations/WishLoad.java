@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.federation.Federation;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.event.Event;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.publish.rendering.InstalledProgram;
+import io.qonnect.client.changes.input.rendering.InstalledProgram;
 import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;

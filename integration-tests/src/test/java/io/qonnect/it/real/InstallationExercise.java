@@ -7,7 +7,7 @@ import static io.qonnect.it.real.InstallationSite.FOG;
 import static io.qonnect.it.real.UserShell.print;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.MoveCollector.Move;
+import io.qonnect.client.store.MoveCollector.Move;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.traffic.TrafficGenerator;
 import io.qonnect.testbed.traffic.TrafficSummary;

@@ -2,10 +2,10 @@ package io.qonnect.it.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.incident.Incident;
-import io.qonnect.client.incident.IncidentFinder;
+import io.qonnect.client.analysis.incident.Incident;
+import io.qonnect.client.analysis.incident.IncidentFinder;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.kubernetes.ApiResource;

@@ -1,7 +1,7 @@
 package io.qonnect.it.real;
 
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

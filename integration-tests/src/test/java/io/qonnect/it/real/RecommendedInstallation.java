@@ -5,7 +5,7 @@ import static io.qonnect.it.real.InstallationSite.CLUSTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.testbed.access.KafkaUsers;
 import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.real.KubernetesBinaries;

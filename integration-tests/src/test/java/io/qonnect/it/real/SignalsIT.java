@@ -3,7 +3,7 @@ package io.qonnect.it.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.it.operations.Gauges;
 import io.qonnect.it.operations.Operator;

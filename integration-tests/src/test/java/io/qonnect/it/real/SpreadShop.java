@@ -1,7 +1,7 @@
 package io.qonnect.it.real;
 
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;

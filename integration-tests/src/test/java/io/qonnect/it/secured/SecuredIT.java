@@ -10,7 +10,7 @@ import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.etcd.EtcdInspector;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.gateway.Gateway;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.bench;
 
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.ComponentKey;

@@ -1,6 +1,6 @@
 package io.qonnect.testbed.example;
 
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.util.HashMap;

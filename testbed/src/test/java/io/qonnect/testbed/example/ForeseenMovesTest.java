@@ -2,9 +2,9 @@ package io.qonnect.testbed.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.whatif.MoveForecast;
+import io.qonnect.client.analysis.whatif.MoveForecast;
+import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,11 +3,11 @@ package io.qonnect.testbed.example;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.reading.ReadingParser;
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.history.SavingsAggregator;
-import io.qonnect.client.view.AppState;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.status.component.AppState;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.usage.SavingsAggregator;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.topic.Topics;

@@ -3,14 +3,14 @@ package io.qonnect.cli.command.application;
 import io.qonnect.cli.console.Console;
 import io.qonnect.cli.page.DryRunFormatter;
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
-import io.qonnect.client.change.ChangeContext;
-import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.operation.ApplicationOperation;
-import io.qonnect.client.operation.VersionPreview;
+import io.qonnect.client.analysis.whatif.ConsumptionEstimator;
+import io.qonnect.client.changes.ChangeContext;
+import io.qonnect.client.changes.dryrun.DryRunResult;
+import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.changes.operation.ApplicationOperation;
+import io.qonnect.client.changes.operation.VersionPreview;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.DryRunResult;
-import io.qonnect.client.view.QualifiedNames;
-import io.qonnect.client.whatif.ConsumptionEstimator;
+import io.qonnect.client.text.QualifiedNames;
 import java.time.Instant;
 
 /** Prints what a version of an application would do, before it is published. */

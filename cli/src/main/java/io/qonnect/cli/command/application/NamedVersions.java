@@ -2,10 +2,10 @@ package io.qonnect.cli.command.application;
 
 import io.qonnect.cli.command.options.ApplicationName;
 import io.qonnect.cli.command.options.ConnectionOptions;
-import io.qonnect.client.versions.ApplicationVersionCollector;
-import io.qonnect.client.versions.VersionHistory;
-import io.qonnect.client.view.ApplicationLookup;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.ApplicationLookup;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.versions.ApplicationVersionCollector;
+import io.qonnect.client.store.versions.VersionHistory;
 import io.qonnect.kb.name.AppKey;
 import java.util.function.BiFunction;
 

@@ -4,7 +4,7 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.operation.CordonCluster;
+import io.qonnect.client.changes.operation.CordonCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

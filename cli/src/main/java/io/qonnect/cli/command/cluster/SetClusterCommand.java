@@ -4,7 +4,7 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ClusterNameConverter;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.operation.SetCluster;
+import io.qonnect.client.changes.operation.SetCluster;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;

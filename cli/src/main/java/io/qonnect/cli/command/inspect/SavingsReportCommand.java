@@ -7,7 +7,7 @@ import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.SavingsReportFormatter;
 import io.qonnect.cli.page.SavingsTeamFormatter;
-import io.qonnect.client.history.Savings;
+import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;

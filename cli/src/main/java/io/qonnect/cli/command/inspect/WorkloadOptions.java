@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.inspect;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.backtest.BacktestWorkload;
+import io.qonnect.client.analysis.backtest.BacktestWorkload;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.problem.DidYouMean;
 import io.qonnect.kb.quantity.Amount;

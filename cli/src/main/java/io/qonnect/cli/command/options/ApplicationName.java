@@ -1,8 +1,8 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.client.view.ApplicationLookup;
-import io.qonnect.client.view.CurrentSpec;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.ApplicationLookup;
+import io.qonnect.client.store.CurrentSpec;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.options;
 
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
 import io.qonnect.client.context.FederationContext;
-import io.qonnect.client.doctor.DiagnosisInput;
 import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.client.etcd.EtcdInspector;
 import java.util.List;

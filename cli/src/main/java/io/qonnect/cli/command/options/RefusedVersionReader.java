@@ -1,8 +1,8 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.ViewFeed;
-import io.qonnect.client.view.ViewTopic;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.ViewFeed;
+import io.qonnect.client.store.ViewTopic;
 
 /** Completes what a view knows of refused changes. */
 public final class RefusedVersionReader {

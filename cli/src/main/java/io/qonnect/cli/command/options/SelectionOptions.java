@@ -2,12 +2,12 @@ package io.qonnect.cli.command.options;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.select.LabelSelector;
+import io.qonnect.client.store.ApplicationLookup;
+import io.qonnect.client.store.CurrentSpec;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.ViewTopic;
+import io.qonnect.client.store.Visibility;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.ApplicationLookup;
-import io.qonnect.client.view.CurrentSpec;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.ViewTopic;
-import io.qonnect.client.view.Visibility;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.name.AppKey;
 import java.util.Map;

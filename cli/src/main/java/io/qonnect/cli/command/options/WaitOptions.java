@@ -1,6 +1,6 @@
 package io.qonnect.cli.command.options;
 
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package io.qonnect.cli.command.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.versions.SpecDiffGenerator;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
+import io.qonnect.client.store.versions.SpecDiffGenerator;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.fixture.Bookinfo;
 import io.qonnect.kb.record.Json;

@@ -3,8 +3,8 @@ package io.qonnect.cli.command.application;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.fixture.Bookinfo;

@@ -3,7 +3,7 @@ package io.qonnect.cli.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.qonnect.client.publish.ClusterRegistrationEditor;
+import io.qonnect.client.changes.input.ClusterRegistrationEditor;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;

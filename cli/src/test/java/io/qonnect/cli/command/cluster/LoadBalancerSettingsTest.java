@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.admission.cluster.ClusterReader;
-import io.qonnect.client.publish.ClusterRegistrationEditor;
-import io.qonnect.client.publish.ConnectivityHints;
+import io.qonnect.client.changes.input.ClusterRegistrationEditor;
+import io.qonnect.client.changes.input.ConnectivityHints;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.record.Json;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.operation.RemoveCluster;
-import io.qonnect.client.view.ClusterDrainStatus;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.changes.operation.RemoveCluster;
+import io.qonnect.client.status.progress.ClusterDrainStatus;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Copy;

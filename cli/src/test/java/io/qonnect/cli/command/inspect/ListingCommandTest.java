@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.cli.command.ReleasedOutputTest;
 import io.qonnect.cli.page.ResourceListings;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.cli.page.WhatIfAnswerFormatter;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.PlacementChange;
-import io.qonnect.client.whatif.WhatIfAnswer;
-import io.qonnect.client.whatif.WhatIfQuestion;
+import io.qonnect.client.analysis.whatif.WhatIfAnswer;
+import io.qonnect.client.analysis.whatif.WhatIfQuestion;
+import io.qonnect.client.changes.input.PlacementChange;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.view.ApplicationLookup;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.ApplicationLookup;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.ApplicationSpecHasher;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.fixture.Bookinfo;

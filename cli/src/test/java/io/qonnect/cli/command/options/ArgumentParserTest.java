@@ -7,7 +7,7 @@ import io.qonnect.cli.command.cluster.DrainCommand;
 import io.qonnect.cli.command.inspect.DescribeCommand;
 import io.qonnect.cli.command.inspect.GetCommand;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.QualifiedNames;
+import io.qonnect.client.text.QualifiedNames;
 import io.qonnect.kb.name.AppKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.cli.command.inspect.GetCommand;
-import io.qonnect.client.doctor.DiagnosisInput;
+import io.qonnect.client.analysis.doctor.DiagnosisInput;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

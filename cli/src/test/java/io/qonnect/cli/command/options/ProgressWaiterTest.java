@@ -3,7 +3,7 @@ package io.qonnect.cli.command.options;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.view.OperationProgress.Outcome;
+import io.qonnect.client.status.progress.OperationProgress.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

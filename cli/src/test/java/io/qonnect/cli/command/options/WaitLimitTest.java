@@ -2,7 +2,7 @@ package io.qonnect.cli.command.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
 import io.micrometer.core.instrument.Metrics;
-import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.changes.UserChangeWriter;
 import io.qonnect.connections.LogThrottle;
 import io.qonnect.gateway.hub.ApplicationResourceReconciler;
 import io.qonnect.gateway.hub.HubApi;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.served.CommandRequest;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.gateway.fixture.UserMachine;
 import io.qonnect.gateway.vertx.GatewayLimits;
 import io.qonnect.gateway.vertx.TrustedProxies;

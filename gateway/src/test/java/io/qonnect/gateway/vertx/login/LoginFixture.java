@@ -2,7 +2,7 @@ package io.qonnect.gateway.vertx.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.change.UserChangeWriter;
+import io.qonnect.client.changes.UserChangeWriter;
 import io.qonnect.gateway.access.NamespaceSet;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.api.OperationDispatcher;

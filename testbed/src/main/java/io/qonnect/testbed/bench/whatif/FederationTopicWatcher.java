@@ -1,10 +1,10 @@
 package io.qonnect.testbed.bench.whatif;
 
-import io.qonnect.client.dryrun.DryRunSnapshot;
-import io.qonnect.client.dryrun.simulation.DryRunInput;
+import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.changes.dryrun.simulation.DryRunInput;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;

@@ -2,10 +2,10 @@ package io.qonnect.testbed.bench.whatif;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.client.analysis.whatif.WhatIfAnswer;
+import io.qonnect.client.analysis.whatif.WhatIfQuestion;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.whatif.WhatIfAnswer;
-import io.qonnect.client.whatif.WhatIfQuestion;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.record.Json;

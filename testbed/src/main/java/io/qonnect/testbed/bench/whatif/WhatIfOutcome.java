@@ -1,8 +1,8 @@
 package io.qonnect.testbed.bench.whatif;
 
-import io.qonnect.client.view.FederationView;
-import io.qonnect.client.whatif.WhatIfAnswer;
-import io.qonnect.client.whatif.WhatIfQuestion;
+import io.qonnect.client.analysis.whatif.WhatIfAnswer;
+import io.qonnect.client.analysis.whatif.WhatIfQuestion;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;

@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.bench;
 
 import io.qonnect.cli.render.Table;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.publish.ApplicationFileReader;
+import io.qonnect.client.changes.input.ApplicationFileReader;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.testbed.bench.observe.MeasurementFailedException;

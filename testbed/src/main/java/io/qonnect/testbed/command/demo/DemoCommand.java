@@ -5,7 +5,7 @@ import io.qonnect.cli.console.Console;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.publish.ApplicationFileReader;
+import io.qonnect.client.changes.input.ApplicationFileReader;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.testbed.TestbedException;

@@ -2,11 +2,11 @@ package io.qonnect.testbed.command.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationExporter;
-import io.qonnect.client.history.SavingsAggregator;
+import io.qonnect.client.changes.input.ClusterRegistrationEditor;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.publish.ClusterRegistrationEditor;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.usage.SavingsAggregator;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Objective;

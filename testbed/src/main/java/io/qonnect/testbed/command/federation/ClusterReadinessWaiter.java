@@ -1,7 +1,7 @@
 package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.FederationView;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.topic.Topics;

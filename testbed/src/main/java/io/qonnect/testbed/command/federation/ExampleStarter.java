@@ -2,9 +2,9 @@ package io.qonnect.testbed.command.federation;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.status.AppStatus;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.AppStatus;
-import io.qonnect.client.view.FederationView;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.topic.Topics;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.simulation.controlplane;
 
 import io.qonnect.admission.tenant.TenantDocumentCodec;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;

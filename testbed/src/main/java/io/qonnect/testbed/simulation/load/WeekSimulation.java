@@ -1,7 +1,7 @@
 package io.qonnect.testbed.simulation.load;
 
-import io.qonnect.client.history.Savings;
-import io.qonnect.client.history.SavingsAggregator;
+import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.usage.SavingsAggregator;
 import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.testbed.simulation.truth.Amounts;
 import io.qonnect.testbed.simulation.truth.Goal;

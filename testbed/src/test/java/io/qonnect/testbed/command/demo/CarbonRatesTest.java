@@ -3,7 +3,7 @@ package io.qonnect.testbed.command.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.qonnect.client.publish.ApplicationFileReader;
+import io.qonnect.client.changes.input.ApplicationFileReader;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;

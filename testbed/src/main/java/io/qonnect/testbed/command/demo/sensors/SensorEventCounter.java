@@ -2,7 +2,7 @@ package io.qonnect.testbed.command.demo.sensors;
 
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
-import io.qonnect.client.view.TopicRecord;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kafka.Broker;
 import java.nio.charset.StandardCharsets;

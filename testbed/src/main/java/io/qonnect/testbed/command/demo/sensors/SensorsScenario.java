@@ -2,8 +2,8 @@ package io.qonnect.testbed.command.demo.sensors;
 
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.client.view.FederationView;
 import io.qonnect.kb.camel.CamelServiceGenerator;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;

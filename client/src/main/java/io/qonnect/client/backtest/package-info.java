@@ -1,5 +1,0 @@
-/** Replays a series of values with QONNECT's placement rules, and compares the result with the optimum. */
-@NullMarked
-package io.qonnect.client.backtest;
-
-import org.jspecify.annotations.NullMarked;

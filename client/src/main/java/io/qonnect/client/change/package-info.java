@@ -1,5 +1,0 @@
-/** Changes applications: the one way by which the command line, the API and the hub check, preview and send a change. */
-@NullMarked
-package io.qonnect.client.change;
-
-import org.jspecify.annotations.NullMarked;

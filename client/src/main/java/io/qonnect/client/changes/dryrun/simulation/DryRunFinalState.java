@@ -1,0 +1,31 @@
+package io.qonnect.client.changes.dryrun.simulation;
+
+import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.name.ComponentKey;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The final state of a dry run of all applications.
+ *
+ * @param decisions the last decision of each application
+ * @param outrun for each component, the preferred clusters whose remaining capacity went to other components
+ * @param massFailure whether so many clusters were lost at once that an operator had to confirm it first
+ * @param atRest false = the lead was still deciding when the dry run was cut short
+ */
+public record DryRunFinalState(
+        Map<AppKey, Decision> decisions,
+        Map<String, ClusterProfile> profiles,
+        Map<ComponentKey, Set<String>> outrun,
+        boolean massFailure,
+        boolean atRest) {
+    public DryRunFinalState {
+        decisions = Collections.unmodifiableSortedMap(new TreeMap<>(decisions));
+        profiles = Map.copyOf(profiles);
+        outrun = Map.copyOf(outrun);
+    }
+}

@@ -1,0 +1,5 @@
+/** Runs the programs that render manifests. */
+@NullMarked
+package io.qonnect.client.changes.input.rendering;
+
+import org.jspecify.annotations.NullMarked;

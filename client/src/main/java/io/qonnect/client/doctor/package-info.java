@@ -1,8 +1,0 @@
-/**
- * The checks of {@code doctor}, which turn the observed state of a federation into findings. This package does no input
- * or output.
- */
-@NullMarked
-package io.qonnect.client.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Predicts where an application would be placed, by running the leader's placement code locally without publishing
- * anything.
- */
-@NullMarked
-package io.qonnect.client.dryrun;
-
-import org.jspecify.annotations.NullMarked;

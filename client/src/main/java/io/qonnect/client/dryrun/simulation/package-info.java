@@ -1,5 +1,0 @@
-/** Dry run: what the lead would decide for a given wish. */
-@NullMarked
-package io.qonnect.client.dryrun.simulation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds the values that a chart generates, applies the options about them, and says what becomes of them. */
-@NullMarked
-package io.qonnect.client.publish.generated;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Converts files to the record that is published, and an accepted application version back to a document. */
-@NullMarked
-package io.qonnect.client.publish;
-
-import org.jspecify.annotations.NullMarked;

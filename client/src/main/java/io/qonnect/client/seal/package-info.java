@@ -1,5 +1,0 @@
-/** Seals the Secrets of documents and files with the public key of a federation. Nothing here opens a value. */
-@NullMarked
-package io.qonnect.client.seal;
-
-import org.jspecify.annotations.NullMarked;

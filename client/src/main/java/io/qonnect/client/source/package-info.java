@@ -1,5 +1,0 @@
-/** The last result of each source of readings, and the clusters that the source reaches. */
-@NullMarked
-package io.qonnect.client.source;
-
-import org.jspecify.annotations.NullMarked;

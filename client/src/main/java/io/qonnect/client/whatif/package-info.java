@@ -1,5 +1,0 @@
-/** Answers what-if questions, and ranks clusters on request, by the rules of the leader. */
-@NullMarked
-package io.qonnect.client.whatif;
-
-import org.jspecify.annotations.NullMarked;

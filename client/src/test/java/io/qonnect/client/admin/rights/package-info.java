@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.admin.rights;
+
+import org.jspecify.annotations.NullMarked;

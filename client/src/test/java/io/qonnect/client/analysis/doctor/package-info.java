@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.analysis.doctor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.changes.input;
+
+import org.jspecify.annotations.NullMarked;

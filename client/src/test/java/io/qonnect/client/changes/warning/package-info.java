@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.changes.warning;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.client.doctor;
-
-import org.jspecify.annotations.NullMarked;

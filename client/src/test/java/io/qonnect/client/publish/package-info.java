@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.client.publish;
-
-import org.jspecify.annotations.NullMarked;

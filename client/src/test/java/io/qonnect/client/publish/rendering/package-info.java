@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.client.publish.rendering;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.client.rights;
-
-import org.jspecify.annotations.NullMarked;

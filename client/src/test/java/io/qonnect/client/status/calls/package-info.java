@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.status.calls;
+
+import org.jspecify.annotations.NullMarked;

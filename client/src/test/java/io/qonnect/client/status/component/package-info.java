@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.status.component;
+
+import org.jspecify.annotations.NullMarked;

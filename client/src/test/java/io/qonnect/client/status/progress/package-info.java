@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.status.progress;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.store;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.client.view;
-
-import org.jspecify.annotations.NullMarked;
