@@ -1,5 +1,6 @@
 package io.qonnect.client.analysis.whatif;
 
+import io.qonnect.client.changes.dryrun.simulation.ClusterCloner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
@@ -142,7 +143,7 @@ final class WhatIfScenarioBuilder {
                 problems.add("No ready node of " + template.name() + " is known, so " + name + " cannot be like it.");
                 return;
             }
-            dryRunInput = dryRunInput.withAddedCluster(name, template, now);
+            dryRunInput = ClusterCloner.addTo(dryRunInput, name, template, now);
             members.add(name);
             List<String> words = new ArrayList<>(
                     List.of("join", name, "--tier", profile.tier().name()));

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Creates the records of a hypothetical cluster by copying the records of an existing cluster. */
-final class ClusterCloner {
+public final class ClusterCloner {
     /**
      * The round-trip time between the new cluster and its template cluster. The two clusters are assumed to be at the
      * same site.
@@ -22,7 +22,10 @@ final class ClusterCloner {
 
     private ClusterCloner() {}
 
-    static ClusterRecords of(String name, ClusterRecords template, DryRunInput dryRunInput, Instant now) {
+    /** Returns an input with an additional cluster, which runs no copy, and has the nodes, values and round-trip times of a template. */
+public static DryRunInput addTo(DryRunInput input, String name, ClusterRecords template, Instant now) { return input.with(of(name, template, input, now)); }
+
+private static ClusterRecords of(String name, ClusterRecords template, DryRunInput dryRunInput, Instant now) {
         ClusterRegistration declared = Objects.requireNonNull(template.registration());
         ClusterProfile profile = Objects.requireNonNull(template.profile());
         SimulatedAgent agent = new SimulatedAgent(template, now);

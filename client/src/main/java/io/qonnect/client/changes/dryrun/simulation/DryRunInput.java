@@ -61,13 +61,7 @@ public record DryRunInput(
         return withLost(names);
     }
 
-    /**
-     * Returns a copy of this input with an additional cluster. The new cluster runs no copy, and has the nodes, values
-     * and round-trip times of the cluster {@code template}.
-     */
-    public DryRunInput withAddedCluster(String name, ClusterRecords template, Instant now) {
-        return with(ClusterCloner.of(name, template, this, now));
-    }
+    
 
     /**
      * Wraps a spec in the {@link Wish} that submitting it would produce. A changed spec gets the next generation
