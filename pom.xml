@@ -38,7 +38,10 @@
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- runnable modules set this to package, to get their libraries in target/lib -->
     <libraries.phase>none</libraries.phase>
-    <class-archive.skip>false</class-archive.skip>
+    <!-- Class archives halve the start of each process, and images need their lists. They do not pay for the quick tests. -->
+    <class-archive.skip>true</class-archive.skip>
+    <!-- Each JVM takes seconds to warm up. Only modules that are built while no other one can be have two. -->
+    <jvms>1</jvms>
     <!-- By default, each concatenation of strings generates classes when it first runs, which slows down every start. -->
     <string.concatenation>-XDstringConcat=inline</string.concatenation>
     <kafka.version>4.3.1</kafka.version>
@@ -257,9 +260,9 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
-        <!-- Two JVMs, because most modules wait for the one before them. Without nodelay, the JDK's HTTP server in tests delays each
+        <!-- Without nodelay, the JDK's HTTP server in tests delays each
              response by 40 ms. -->
-        <configuration><forkCount>2</forkCount><excludedGroups>${slow.tests}</excludedGroups><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
+        <configuration><forkCount>${jvms}</forkCount><excludedGroups>${slow.tests}</excludedGroups><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
       </plugin>
     </plugins>
   </build>
@@ -309,14 +312,15 @@
       </plugins></build>
     </profile>
     <!-- the integration tests that need Kubernetes or a browser, or take minutes, instead of the quick tests -->
-    <profile><id>integration</id>
+    <profile><id>integration</id><properties><class-archive.skip>false</class-archive.skip></properties>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
         <configuration><skipTests>true</skipTests></configuration></plugin></plugins></build>
     </profile>
     <!-- all tests, see docs/development/verification.md -->
-    <profile><id>slow</id><properties><slow.tests /></properties></profile>
+    <profile><id>slow</id><properties><slow.tests /><class-archive.skip>false</class-archive.skip></properties></profile>
     <!-- a build to run, as `./qonnect` and releases make it -->
-    <profile><id>quick</id><properties><skipTests>true</skipTests><enforcer.skip>true</enforcer.skip></properties></profile>
+    <profile><id>quick</id>
+      <properties><skipTests>true</skipTests><enforcer.skip>true</enforcer.skip><class-archive.skip>false</class-archive.skip></properties></profile>
     <!-- whoever names tests with -Dtest also wants to see what they print -->
     <profile><id>output</id><activation><property><name>test</name></property></activation>
       <properties><maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile></properties></profile>

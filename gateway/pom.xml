@@ -5,7 +5,7 @@
   <artifactId>gateway</artifactId>
   <name>QONNECT gateway: the HTTP API and the console</name>
 
-  <properties><libraries.phase>package</libraries.phase></properties>
+  <properties><libraries.phase>package</libraries.phase><jvms>2</jvms></properties>
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>

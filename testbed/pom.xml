@@ -5,7 +5,7 @@
   <artifactId>testbed</artifactId>
   <name>QONNECT testbed: the laboratory</name>
 
-  <properties><libraries.phase>package</libraries.phase></properties>
+  <properties><libraries.phase>package</libraries.phase><jvms>2</jvms></properties>
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId></dependency>
@@ -58,7 +58,7 @@
       <!-- the command line with the commands of the laboratory, which `./qonnect` starts for them -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><configuration><archive><manifest>
         <addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix><mainClass>io.qonnect.cli.Main</mainClass></manifest></archive></configuration></plugin>
-      <!-- this is the last runnable module, so it builds the class archives of all; -Dclass-archive.skip skips that -->
+      <!-- this is the last runnable module, so it builds the class archives of all; see class-archive.skip -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
         <executions><execution><id>class-archives</id><phase>package</phase><goals><goal>run</goal></goals>
           <configuration><skip>${class-archive.skip}</skip><target>
@@ -67,10 +67,6 @@
               <arg value="${java.home}" />
             </exec>
           </target></configuration></execution></executions></plugin>
-      <!-- tests that are marked with @Execution run concurrently -->
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><configuration>
-        <properties><configurationParameters>junit.jupiter.execution.parallel.enabled=true</configurationParameters></properties>
-      </configuration></plugin>
     </plugins>
   </build>
 </project>

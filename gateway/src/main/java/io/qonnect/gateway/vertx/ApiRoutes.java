@@ -38,7 +38,7 @@ final class ApiRoutes {
     private static final Logger LOG = LoggerFactory.getLogger(ApiRoutes.class);
 
     private final Vertx vertx;
-    private final ApiDescription description = new ApiDescription();
+    private static final ApiDescription DESCRIPTION = new ApiDescription();
     private final FederationModel model;
     private final OperationDispatcher operations;
     private final Login login;
@@ -116,7 +116,7 @@ final class ApiRoutes {
         });
         login.mount(router);
         Map<String, List<String>> methods = new HashMap<>();
-        for (ApiDescription.Operation operation : description.operations()) {
+        for (ApiDescription.Operation operation : DESCRIPTION.operations()) {
             String path = ApiDescription.ROOT + operation.path().replaceAll("\\{(\\w+)}", ":$1");
             methods.computeIfAbsent(path, absent -> new ArrayList<>()).add(operation.method());
             router.route(HttpMethod.valueOf(operation.method()), path)
@@ -138,7 +138,7 @@ final class ApiRoutes {
         Optional.ofNullable(parameters.get("namespace")).filter(DnsLabel::is).ifPresent(namespaces::add);
         return throttle.identify(context, login.credentialToReview(context), () -> identify(context, namespaces))
                 .compose(found -> switch (operation.id()) {
-                    case "getOpenApi" -> reply(context, ApiReply.text("application/yaml", description.text()));
+                    case "getOpenApi" -> reply(context, ApiReply.text("application/yaml", DESCRIPTION.text()));
                     case "getSession" -> reply(context, ApiReply.json(session(context, found)));
                     case "stream" -> stream(context, requireUser(context, found), namespaces);
                     case "runCommand" -> runCommand(context, requireUser(context, found));

@@ -18,6 +18,7 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
+import io.qonnect.kb.fixture.Seeds;
 import io.qonnect.kb.fixture.ShopObjects;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,9 +29,6 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests upgrades between random pairs of application versions, while the best clusters change. Between the versions,
@@ -39,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * instead, their component is placed in the cluster that has the claims.
  */
 class HandoverPropertyTest {
-    private static final int PAIRS = Integer.getInteger("qonnect.pairs", 150);
+
     private static final List<String> NAMES = List.of("api", "db", "store", "web");
 
     /**
@@ -64,13 +62,8 @@ class HandoverPropertyTest {
     /** The claim that Kubernetes creates for the StatefulSet. */
     private static final ObjectNode CREATED = claim("data-set-0");
 
-    static IntStream seeds() {
-        return IntStream.rangeClosed(1, PAIRS);
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void keepsWhatBothVersionsList(int seed) throws ApiFailure {
+    @Seeds(150)
+    void keepsWhatBothVersionsList(long seed) throws ApiFailure {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         InMemoryFederation federation = new InMemoryFederation(random);
         Map<JsonNode, String> first = version(random);

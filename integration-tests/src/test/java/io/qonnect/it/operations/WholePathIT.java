@@ -31,7 +31,7 @@ class WholePathIT {
             String first = clustersWithPods(federation).get(0);
             assertThat(operator.run("explain", "hello")).contains(first);
 
-            operator.run("drain", first);
+            operator.run("drain", first, "--wait", "--timeout", "3m");
             eventually(() -> assertThat(clustersWithPods(federation)).hasSize(1).doesNotContain(first));
 
             operator.run("delete", "app", "hello");

@@ -1,9 +1,9 @@
 package io.qonnect.client.analysis.whatif;
 
-import io.qonnect.client.changes.dryrun.simulation.ClusterCloner;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.changes.dryrun.simulation.ClusterCloner;
 import io.qonnect.client.changes.dryrun.simulation.DryRunInput;
 import io.qonnect.client.store.ClusterRecords;
 import io.qonnect.kb.cluster.ClusterProfile;

@@ -69,7 +69,8 @@ public record MoveByHand(
         if (cluster != null) {
             warnings.addAll(sideEffects(
                     context.viewForDryRun(), preview(context).outlook().places()));
-            String handBack = context.commands().of(MoveByHandExplainer.handBackArguments(application, component));
+            String arguments = MoveByHandExplainer.handBackArguments(application, component);
+            String handBack = context.commands().of(arguments);
             warnings.add(WarningCode.MOVED_BY_HAND.of(component, cluster, handBack));
         }
         refuseOwned(context);

@@ -1,5 +1,4 @@
 /** Lists earlier versions of applications, and compares them. */
-
 @NullMarked
 package io.qonnect.client.store.versions;
 

@@ -23,9 +23,11 @@ public final class ClusterCloner {
     private ClusterCloner() {}
 
     /** Returns an input with an additional cluster, which runs no copy, and has the nodes, values and round-trip times of a template. */
-public static DryRunInput addTo(DryRunInput input, String name, ClusterRecords template, Instant now) { return input.with(of(name, template, input, now)); }
+    public static DryRunInput addTo(DryRunInput input, String name, ClusterRecords template, Instant now) {
+        return input.with(of(name, template, input, now));
+    }
 
-private static ClusterRecords of(String name, ClusterRecords template, DryRunInput dryRunInput, Instant now) {
+    static ClusterRecords of(String name, ClusterRecords template, DryRunInput dryRunInput, Instant now) {
         ClusterRegistration declared = Objects.requireNonNull(template.registration());
         ClusterProfile profile = Objects.requireNonNull(template.profile());
         SimulatedAgent agent = new SimulatedAgent(template, now);

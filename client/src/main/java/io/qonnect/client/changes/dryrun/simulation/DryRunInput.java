@@ -61,8 +61,6 @@ public record DryRunInput(
         return withLost(names);
     }
 
-    
-
     /**
      * Wraps a spec in the {@link Wish} that submitting it would produce. A changed spec gets the next generation
      * number. An unchanged spec returns the existing {@code Wish}.
