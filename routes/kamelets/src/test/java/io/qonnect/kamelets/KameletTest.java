@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.reading.Reading;
-import io.qonnect.admission.reading.ReadingParser;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kafka.Broker;
@@ -170,7 +170,8 @@ class KameletTest {
         for (String reason : List.of("CopyServing", "MoveStarted")) {
             send(
                     Topics.EVENTS,
-                    Json.bytes(Event.of(Instant.EPOCH, Event.Severity.Normal, reason, "a test", null, null, null, "tried")));
+                    Json.bytes(Event.of(
+                            Instant.EPOCH, Event.Severity.Normal, reason, "a test", null, null, null, "tried")));
         }
 
         assertThat(MOVES.poll(60, TimeUnit.SECONDS)).contains("\"reason\":\"MoveStarted\"");
