@@ -25,7 +25,7 @@ class ArchitectureTest {
                 .layer("analysis")
                 .definedBy("..client.analysis..")
                 .layer("admin")
-                .definedBy("..client.admin..")
+                .definedBy("..client.backup..", "..client.keys..", "..client.rights..")
                 .layer("changes")
                 .definedBy("..client.changes..")
                 .layer("status")

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.seal.VersionSealer;
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;

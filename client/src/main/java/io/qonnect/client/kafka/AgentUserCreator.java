@@ -1,7 +1,7 @@
 package io.qonnect.client.kafka;
 
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.admin.rights.KafkaAcls;
+import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import java.security.SecureRandom;
 import java.util.ArrayList;

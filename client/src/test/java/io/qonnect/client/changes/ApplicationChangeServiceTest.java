@@ -8,7 +8,7 @@ import io.qonnect.admission.change.ChangeAdmission;
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.NamespaceState;
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.client.changes.input.StoredSpecReader;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.status.progress.ChangeVerdict;

@@ -2,7 +2,7 @@ package io.qonnect.client.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.client.status.ClusterStatus;
 import io.qonnect.client.status.SentSecretList;
 import io.qonnect.client.status.component.LedFleet;

@@ -2,7 +2,7 @@ package io.qonnect.gateway.hub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.client.changes.ApplicationChange;
 import io.qonnect.client.changes.input.StoredSpecReader;
 import io.qonnect.client.status.AppStatus;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.admission.document.StrictDocumentParser;
-import io.qonnect.client.admin.rights.AgentRbacManifests;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.Links;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.document.StrictDocumentParser;
-import io.qonnect.client.admin.rights.KafkaAcls;
-import io.qonnect.client.admin.rights.strimzi.StrimziUserGenerator;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.rights.strimzi.StrimziUserGenerator;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;

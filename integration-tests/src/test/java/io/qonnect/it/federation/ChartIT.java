@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.admin.rights.AgentRbacManifests;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.it.chart.Chart;
 import io.qonnect.it.chart.PodSpec;
 import io.qonnect.kb.record.Json;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.it.console.Browser;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.event.Event;

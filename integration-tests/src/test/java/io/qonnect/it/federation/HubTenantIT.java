@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.ApplicationReader;
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.tenant.Tenant;
 import io.qonnect.testbed.federation.LocalHubCluster;

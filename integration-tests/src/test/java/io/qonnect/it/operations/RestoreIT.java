@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.client.etcd.EtcdHttpClient;
 import io.qonnect.connections.etcd.LeaderElectionKeys;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.admin.keys.FileKeyringStore;
-import io.qonnect.client.admin.keys.KeyringEditor;
+import io.qonnect.client.keys.FileKeyringStore;
+import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.seal.Keyring;
 import io.qonnect.testbed.ProgressListener;

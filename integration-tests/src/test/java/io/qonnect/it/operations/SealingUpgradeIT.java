@@ -3,10 +3,10 @@ package io.qonnect.it.operations;
 import static io.qonnect.it.operations.Operator.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.client.admin.keys.FileKeyringStore;
-import io.qonnect.client.admin.keys.KeyringEditor;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.keys.FileKeyringStore;
+import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.connections.KeyringFile;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.command.Command;

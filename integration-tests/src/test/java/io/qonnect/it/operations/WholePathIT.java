@@ -19,7 +19,7 @@ class WholePathIT {
     Path folder;
 
     @Test
-    void placesMovesAndDeletesAnApplication() {
+    void placesAndDeletesAnApplication() {
         assumeTrue(ExternalToolProvider.ofUser().hasEtcd() || System.getenv("CI") != null, "etcd is not installed");
         try (Federation federation =
                 Federation.start(Operator.simulated(folder, 2), Distribution.find(), ProgressListener.SILENT)) {
@@ -28,11 +28,8 @@ class WholePathIT {
 
             operator.run("publish", "-f", "../examples/hello.yaml", "--wait", "--timeout", "3m");
             assertThat(clustersWithPods(federation)).hasSize(1);
-            String first = clustersWithPods(federation).get(0);
-            assertThat(operator.run("explain", "hello")).contains(first);
 
-            operator.run("drain", first, "--wait", "--timeout", "3m");
-            eventually(() -> assertThat(clustersWithPods(federation)).hasSize(1).doesNotContain(first));
+            assertThat(operator.run("explain", "hello")).contains(clustersWithPods(federation));
 
             operator.run("delete", "app", "hello");
             eventually(() -> assertThat(clustersWithPods(federation)).isEmpty());

@@ -1,8 +1,8 @@
 package io.qonnect.it.real;
 
-import io.qonnect.client.admin.rights.KafkaAcls;
-import io.qonnect.client.admin.rights.KafkaAcls.Role;
 import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.rights.KafkaAcls.Role;
 import io.qonnect.it.secured.TlsIngress;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.kubernetes.stores.MembershipStore;
-import io.qonnect.client.admin.rights.KafkaAcls;
 import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.cluster.Tier;

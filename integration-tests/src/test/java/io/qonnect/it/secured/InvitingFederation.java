@@ -1,10 +1,10 @@
 package io.qonnect.it.secured;
 
-import io.qonnect.client.admin.rights.KafkaAcls;
-import io.qonnect.client.admin.rights.KafkaAcls.Role;
 import io.qonnect.client.kafka.AgentUserCreator;
 import io.qonnect.client.kafka.RequiredTopicCreator;
 import io.qonnect.client.kafka.TopicFollower;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.rights.KafkaAcls.Role;
 import io.qonnect.connections.KeyringFile;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.vertx.login.LoginFactory;

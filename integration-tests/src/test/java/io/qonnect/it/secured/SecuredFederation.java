@@ -2,9 +2,9 @@ package io.qonnect.it.secured;
 
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.client.admin.rights.KafkaAcls;
-import io.qonnect.client.admin.rights.KafkaAcls.Role;
 import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.client.rights.KafkaAcls.Role;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.gateway.Gateway;
 import io.qonnect.kb.cluster.Tier;

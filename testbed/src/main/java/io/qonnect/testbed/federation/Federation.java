@@ -1,7 +1,7 @@
 package io.qonnect.testbed.federation;
 
-import io.qonnect.client.admin.keys.FileKeyringStore;
-import io.qonnect.client.admin.keys.KeyringEditor;
+import io.qonnect.client.keys.FileKeyringStore;
+import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.testbed.ManagedProcess;

@@ -1,9 +1,9 @@
 package io.qonnect.testbed.federation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.client.admin.keys.FileKeyringStore;
-import io.qonnect.client.admin.keys.KeyringEditor;
-import io.qonnect.client.admin.keys.kubernetes.SecretKeyringStore;
+import io.qonnect.client.keys.FileKeyringStore;
+import io.qonnect.client.keys.KeyringEditor;
+import io.qonnect.client.keys.kubernetes.SecretKeyringStore;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.CopyState;

@@ -1,7 +1,7 @@
 package io.qonnect.testbed.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.client.admin.rights.AgentRbacManifests;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;

@@ -1,7 +1,7 @@
 package io.qonnect.cli.command.cluster;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.admin.rights.AgentRbacManifests;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import java.nio.file.Path;

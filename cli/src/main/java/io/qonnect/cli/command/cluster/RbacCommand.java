@@ -3,7 +3,7 @@ package io.qonnect.cli.command.cluster;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.admin.rights.AgentRbacManifests;
+import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.problem.DidYouMean;
 import io.qonnect.kb.problem.SafeText;

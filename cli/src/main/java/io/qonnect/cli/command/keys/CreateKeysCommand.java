@@ -5,7 +5,7 @@ import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.admin.keys.KeyringEditor;
+import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.kb.seal.SealingStatus;
 import java.time.Duration;
 import java.util.Optional;

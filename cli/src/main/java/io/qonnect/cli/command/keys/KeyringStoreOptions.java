@@ -2,12 +2,12 @@ package io.qonnect.cli.command.keys;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.admin.keys.FileKeyringStore;
-import io.qonnect.client.admin.keys.KeyringEditor;
-import io.qonnect.client.admin.keys.KeyringStore;
-import io.qonnect.client.admin.keys.kubernetes.KubectlSecretClient;
-import io.qonnect.client.admin.keys.kubernetes.SecretKeyringStore;
-import io.qonnect.client.admin.keys.kubernetes.ServiceAccountSecretClient;
+import io.qonnect.client.keys.FileKeyringStore;
+import io.qonnect.client.keys.KeyringEditor;
+import io.qonnect.client.keys.KeyringStore;
+import io.qonnect.client.keys.kubernetes.KubectlSecretClient;
+import io.qonnect.client.keys.kubernetes.SecretKeyringStore;
+import io.qonnect.client.keys.kubernetes.ServiceAccountSecretClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

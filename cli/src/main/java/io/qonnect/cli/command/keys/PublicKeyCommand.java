@@ -3,7 +3,7 @@ package io.qonnect.cli.command.keys;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.admin.keys.KeyringEditor;
+import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.kb.seal.PublicSealingKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,7 +2,7 @@ package io.qonnect.cli.command.keys;
 
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.console.ExitCode;
-import io.qonnect.client.admin.keys.KeyringEditor;
+import io.qonnect.client.keys.KeyringEditor;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.seal.Keyring;
 import picocli.CommandLine.Command;

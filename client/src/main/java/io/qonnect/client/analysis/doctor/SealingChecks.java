@@ -1,7 +1,7 @@
 package io.qonnect.client.analysis.doctor;
 
-import io.qonnect.client.admin.keys.KeyUsage;
 import io.qonnect.client.analysis.doctor.Finding.Area;
+import io.qonnect.client.keys.KeyUsage;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.reason.WaitAdvisor;
 import io.qonnect.client.store.FederationView;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.admission.application.ApplicationExporter;
 import io.qonnect.admission.application.ApplicationReader;
-import io.qonnect.client.admin.backup.Backup;
-import io.qonnect.client.admin.backup.TestBackups;
+import io.qonnect.client.backup.Backup;
+import io.qonnect.client.backup.TestBackups;
 import io.qonnect.client.changes.warning.IngressAddressWarnings;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.admin.backup.Backup;
+import io.qonnect.client.backup.Backup;
 import io.qonnect.client.changes.operation.Rollback;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.client.store.TopicRecord;

@@ -1,5 +1,0 @@
-/** Creating, rotating and copying the private keys of a federation. */
-@NullMarked
-package io.qonnect.client.admin.keys;
-
-import org.jspecify.annotations.NullMarked;

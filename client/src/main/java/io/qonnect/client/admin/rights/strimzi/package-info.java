@@ -1,5 +1,0 @@
-/** Writes Kafka's permissions as Strimzi's resources. */
-@NullMarked
-package io.qonnect.client.admin.rights.strimzi;
-
-import org.jspecify.annotations.NullMarked;

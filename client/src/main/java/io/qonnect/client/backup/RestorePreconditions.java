@@ -1,0 +1,42 @@
+package io.qonnect.client.backup;
+
+import io.qonnect.client.store.FederationView;
+import io.qonnect.kb.cluster.ClusterProfile;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Lists the conditions that a restore still waits for. An application must not be published before the cluster that
+ * runs it has reported, or the application would be started a second time elsewhere.
+ */
+public final class RestorePreconditions {
+    private RestorePreconditions() {}
+
+    /**
+     * Returns one sentence for each condition that does not hold yet; empty = the applications can be published.
+     *
+     * @param clusters the clusters whose reports are needed
+     */
+    public static List<String> unmet(FederationView view, Collection<String> clusters) {
+        List<String> open = new ArrayList<>();
+        List<String> silent =
+                clusters.stream().filter(cluster -> !hasReported(view, cluster)).toList();
+        if (!silent.isEmpty()) {
+            open.add("waiting for Streams and the agents of " + String.join(", ", silent));
+        }
+        long cited = view.highestReferencedStamp().stamp().epoch();
+        if (view.terms().isEmpty()) {
+            open.add("waiting for a lead");
+        } else if (view.decisionState().epoch() < cited) {
+            open.add("the lead has epoch " + view.decisionState().epoch() + ", and agents follow only " + cited
+                    + " or higher: etcd is new too, so run adopt-etcd");
+        }
+        return open;
+    }
+
+    private static boolean hasReported(FederationView view, String cluster) {
+        ClusterProfile profile = view.profiles().get(cluster);
+        return profile != null && profile.ready() && view.heartbeat(cluster).isPresent();
+    }
+}

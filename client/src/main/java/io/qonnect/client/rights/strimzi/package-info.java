@@ -1,0 +1,5 @@
+/** Writes Kafka's permissions as Strimzi's resources. */
+@NullMarked
+package io.qonnect.client.rights.strimzi;
+
+import org.jspecify.annotations.NullMarked;

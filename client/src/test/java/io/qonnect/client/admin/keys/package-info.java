@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.client.admin.keys;
-
-import org.jspecify.annotations.NullMarked;

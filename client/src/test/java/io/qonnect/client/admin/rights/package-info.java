@@ -1,4 +1,0 @@
-@NullMarked
-package io.qonnect.client.admin.rights;
-
-import org.jspecify.annotations.NullMarked;

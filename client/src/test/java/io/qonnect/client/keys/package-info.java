@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.keys;
+
+import org.jspecify.annotations.NullMarked;

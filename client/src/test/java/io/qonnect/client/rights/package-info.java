@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.client.rights;
+
+import org.jspecify.annotations.NullMarked;
