@@ -5,7 +5,7 @@
   <artifactId>cli</artifactId>
   <name>QONNECT qonnect: the command line</name>
 
-  <properties><libraries.phase>package</libraries.phase></properties>
+  <properties><libraries.phase>package</libraries.phase><jvms>2</jvms></properties>
 
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>connections</artifactId></dependency>

@@ -5,6 +5,8 @@
   <artifactId>client</artifactId>
   <name>QONNECT client: reads a federation and publishes to it</name>
 
+  <properties><jvms>2</jvms></properties>
+
   <dependencies>
     <dependency><groupId>io.qonnect</groupId><artifactId>planner</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.qonnect</groupId><artifactId>admission</artifactId><type>test-jar</type><scope>test</scope></dependency>

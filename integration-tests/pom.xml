@@ -63,7 +63,10 @@
     <plugins>
       <!-- Marked tests run concurrently, and classes run in two JVMs, because many tests mostly wait. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><configuration>
-        <forkCount>${jvms}</forkCount>
+        <properties><configurationParameters>
+          junit.jupiter.execution.parallel.enabled=true
+          junit.jupiter.execution.parallel.config.executor-service=FORK_JOIN_POOL
+        </configurationParameters></properties>
       </configuration></plugin>
       <!-- Integration tests run concurrently, too. Those of the lead have leases of two seconds, so they run only beside tests that mostly
            wait. Those on the shared federation run alone, because its nine clusters use both cores. -->

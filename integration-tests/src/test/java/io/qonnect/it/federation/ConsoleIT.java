@@ -1,6 +1,7 @@
 package io.qonnect.it.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -113,6 +114,8 @@ class ConsoleIT {
         browser.click("Change weights");
         browser.click("Sign in");
         browser.element("[type=password]").sendKeys(token, Keys.ENTER);
+        // the preview needs no login, so it may appear while the login still covers the sliders
+        await().until(() -> browser.count("[type=password]") == 0);
         browser.awaitText(".preview", "nothing would move");
         browser.element("[name=cost]").sendKeys(Keys.END);
         browser.element("[name=energy]").sendKeys(Keys.HOME);
