@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -40,10 +41,15 @@ class DataMoveIT {
 
     private static final List<String> PLANTED = List.of("", "planted", "planted/empty", "planted/tool", "planted/link");
 
-    private final DataFederation federation = DataFederation.shared();
+    private final DataFederation federation = DataFederation.start(1);
     private final RealFederation real = federation.real();
 
     DataMoveIT() throws IOException {}
+
+    @AfterAll
+    void end() {
+        federation.close();
+    }
 
     @Test
     void postgresMovesFiveTimes() throws IOException {
