@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What all parts of one run share: the clock, Kafka, etcd, the traits that the seed has drawn, and the present phase. */
+/** The state that all parts of a run share: the clock, Kafka, etcd, the drawn traits, and the present phase. */
 public final class SimEnvironment {
     /** The stream of random numbers for selectors and the labels of nodes. */
     public static final String SELECTORS = "selectors";
