@@ -30,7 +30,7 @@ public record PendingComponent(
      * The edition of the messages that this version writes. Raise it with every release that rewords one of them, so
      * that a lead does not take the new words for news; see {@link #isRewordingOf}.
      */
-    public static final int WORDING = 1;
+    public static final int WORDING = 2;
 
     /** Reason code: the component has sealed Secrets, and the cluster's agent has no key to seal its commands for. */
     public static final String NO_AGENT_KEY = EventReasons.NO_AGENT_KEY;

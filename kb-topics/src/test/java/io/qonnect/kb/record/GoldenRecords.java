@@ -182,7 +182,8 @@ final class GoldenRecords {
                 .application(Bookinfo.KEY)
                 .generation(42)
                 .copies(List.of(copy()))
-                .pending(List.of(PendingComponent.of("ratings", Map.of("NotReady", 3), "No edge cluster is ready.")))
+                .pending(List.of(
+                        new PendingComponent("ratings", Map.of("NotReady", 3), "No edge cluster is ready.", 1, null)))
                 .trigger(new DecisionTrigger("WishChanged", "Generation 42 was accepted."))
                 .cited(new DecisionInputs(42, 99, Map.of("fog-energy", 17L)))
                 .choices(List.of(TestRecords.choice(

@@ -18,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a component with {@code clusters: All}. The clusters s1 to s3 are its sites, and its sheet lists no cluster. */
@@ -128,7 +129,22 @@ class SiteTest {
         lead().pass(lead().progressDeadline());
 
         assertThat(fleet.clustersAt("till", 1)).containsExactly("s1", "s2", "s3");
-        assertThat(fleet.shop.pending("till")).contains("has no site");
+        assertThat(fleet.shop.pending("till")).contains("no cluster has kind=shpo; 3 copies stay");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {labelSelector: {matchLabels: {kind: shop, size: lrage}}}         | no cluster has size=lrage.
+            {labelSelector: {matchLabels: {knid: shop, size: lrage}}}         | no cluster has knid=shop or size=lrage.
+            {labelSelector: {matchLabels: {size: large}}, exclude: [s2]}      | no cluster matches its tier and clusterAffinity.
+            """)
+    void namesOnlyTheLabelsThatNoClusterHas(String affinity, String reason) {
+        String fields = "spread: {clusters: All}, placement: {clusterAffinity: " + affinity + "}";
+
+        fleet.publish("", List.of(component("till", fields, "till:1")), "till");
+        lead().settle();
+
+        assertThat(fleet.shop.pending("till")).contains(reason);
     }
 
     @Test

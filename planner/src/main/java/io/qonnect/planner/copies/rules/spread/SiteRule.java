@@ -54,12 +54,7 @@ public final class SiteRule {
                 .filter(cluster -> Sites.matches(draft, component, cluster))
                 .toList();
         matching.forEach(this::considerSite);
-        if (matching.isEmpty()) {
-            draft.markPending(
-                    Slot.first(name),
-                    RejectionCode.NOT_IN_AFFINITY.text(),
-                    name + " has no site: no cluster has its tier and the labels of its clusterAffinity.");
-        }
+
         Set<String> matched = Set.copyOf(matching);
         LeavingSites leaving = new LeavingSites(draft, component);
         boolean served = sites.stream().anyMatch(draft::serves);
@@ -73,7 +68,26 @@ public final class SiteRule {
         draft.input.strays().stream()
                 .filter(stray -> stray.component().equals(name) && !leaving.contains(stray.cluster()))
                 .forEach(stray -> considerStray(stray.cluster()));
+        if (matching.isEmpty()) {
+            draft.markPending(Slot.first(name), RejectionCode.NOT_IN_AFFINITY.text(), describeLackOfSites());
+        }
         draft.slots.set(name, sites.stream().sorted().toList());
+    }
+
+    private String describeLackOfSites() {
+        List<String> absent = component.affinity().matchLabels().entrySet().stream()
+                .filter(label -> facts.registered().stream()
+                        .flatMap(cluster -> facts.attributes(cluster).stream())
+                        .noneMatch(cluster -> cluster.labels().entrySet().contains(label)))
+                .map(label -> label.getKey() + "=" + label.getValue())
+                .toList();
+        long running = draft.copiesInAllSlots(name).stream()
+                .filter(copy -> copy.state().runs())
+                .count();
+        String copies = running == 1 ? "; 1 copy stays." : "; " + running + " copies stay.";
+        return name + " has no site: no cluster "
+                + (absent.isEmpty() ? "matches its tier and clusterAffinity" : "has " + String.join(" or ", absent))
+                + (running == 0 ? "." : copies);
     }
 
     private void considerSite(String cluster) {
