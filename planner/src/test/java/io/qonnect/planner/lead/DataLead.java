@@ -4,6 +4,7 @@ import static io.qonnect.admission.fixture.Documents.claim;
 import static io.qonnect.admission.fixture.Documents.component;
 import static io.qonnect.admission.fixture.Documents.deployment;
 import static io.qonnect.admission.fixture.Documents.spec;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -112,7 +113,10 @@ final class DataLead {
     }
 
     void advanceTo(Transfer.Step step) {
-        while (move().step() != step) {
+        for (int tasks = 0; move().step() != step; tasks++) {
+            assertThat(tasks)
+                    .as("tasks finished without reaching %s: %s", step, tasks())
+                    .isLessThan(20);
             finishes(move().activeCluster(), 1);
         }
     }
