@@ -7,6 +7,8 @@ import io.qonnect.kb.data.DataStatus;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.PendingReason;
+import io.qonnect.kb.event.Event;
+import io.qonnect.kb.event.EventReasons;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -214,5 +216,35 @@ class DataMoveFailureTest {
 
         db.resume();
         assertThat(db.move().destination()).isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Seed", "Prefill", "Save"})
+    void noEventSaysThatDataStaysInASourceThatIsGone(Transfer.Step step) {
+        db.reach(step);
+
+        shop.lead.declare("a", ClusterRegistration::asForgotten);
+
+        assertThat(withdrawals())
+                .singleElement()
+                .asString()
+                .containsOnlyOnce("the move of db")
+                .doesNotContain("stays");
+    }
+
+    @Test
+    void theEventOfAWithdrawnMoveNamesTheHomeAndTheCause() {
+        db.reach(Transfer.Step.Seed);
+
+        shop.lead.declare("a", ClusterRegistration::asOpen);
+
+        assertThat(withdrawals()).singleElement().asString().containsOnlyOnce("its data stays in a: ");
+    }
+
+    private List<String> withdrawals() {
+        return shop.lead.events.stream()
+                .filter(event -> event.reason().equals(EventReasons.DATA_MOVE_WITHDRAWN))
+                .map(Event::message)
+                .toList();
     }
 }

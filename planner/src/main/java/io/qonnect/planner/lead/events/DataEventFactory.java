@@ -137,17 +137,15 @@ final class DataEventFactory {
                     now.describeFailure(name, move.source()));
             return;
         }
-        String givenUp = "the move of " + name + " to " + move.destination() + " is given up, and its data stays in "
-                + move.source();
+        String givenUp = "the move of " + name + " to " + move.destination() + " is given up"
+                + (move.source().equals(next.homes().get(name)) ? ", and its data stays in " + move.source() : "");
         DecisionTrigger trigger = next.trigger();
         // the trigger has the reason, unless the decision has an earlier cause
         add(
                 Severity.Normal,
                 EventReasons.DATA_MOVE_WITHDRAWN,
                 move.destination(),
-                trigger == null
-                        ? givenUp
-                        : trigger.detail().startsWith(givenUp) ? trigger.detail() : givenUp + ": " + trigger.detail());
+                trigger == null ? givenUp : givenUp + ": " + trigger.detail());
     }
 
     private void addExpiry(String cluster) {

@@ -152,9 +152,6 @@ final class TransferEnder {
                 earlier -> sourceIsGone
                         ? DataStatus.NONE.withFresh(true)
                         : earlier.withTransfer(null).leaving(List.of(Leftover.snapshots(move.id(), now))));
-        draft.addCause(
-                DecisionCause.Deadline,
-                "the move of " + name + " to " + move.destination() + " is given up"
-                        + (sourceIsGone ? "" : ", and its data stays in " + move.source()) + ": " + why);
+        draft.addCause(DecisionCause.Deadline, why);
     }
 }
