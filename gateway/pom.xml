@@ -80,7 +80,9 @@
     </resources>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals></execution></executions><configuration><archive><manifest>
+        <executions><execution><id>test-jar</id><goals><goal>test-jar</goal></goals>
+          <configuration><excludes><exclude>logback-test.xml</exclude></excludes></configuration></execution></executions>
+        <configuration><archive><manifest>
         <addClasspath>true</addClasspath><classpathPrefix>lib/</classpathPrefix><mainClass>io.qonnect.gateway.Main</mainClass></manifest></archive></configuration></plugin>
     </plugins>
   </build>
