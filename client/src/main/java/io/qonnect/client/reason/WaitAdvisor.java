@@ -93,7 +93,7 @@ public final class WaitAdvisor {
                 new WaitReason(
                         "runs in a cluster that must not get its Secrets",
                         "Look into that cluster before you decide. Then publish the changed application, or use "
-                                + run("set cluster"),
+                                + quotedCommand("set cluster"),
                         RunbookEntry.SECRETS_WITHHELD);
             case FENCE_AWAITED ->
                 new WaitReason(
@@ -114,7 +114,7 @@ public final class WaitAdvisor {
             case PAUSED ->
                 new WaitReason(
                         stays + "because its application is paused",
-                        "It moves after " + run("unpause " + app),
+                        "It moves after " + quotedCommand("unpause " + app),
                         RunbookEntry.PAUSED);
             case IN_FORCE ->
                 new WaitReason(
@@ -129,7 +129,7 @@ public final class WaitAdvisor {
             case REPEATEDLY_FAILED ->
                 new WaitReason(
                         "failed in several clusters, and is not tried again",
-                        "Publish a corrected version, or try the same again: " + run("resume " + app),
+                        "Publish a corrected version, or try the same again: " + quotedCommand("resume " + app),
                         RunbookEntry.REPEATEDLY_FAILED);
             case DATA_MOVING, DATA_QUEUED, SPREAD_AWAITED ->
                 new WaitReason("waits for a planned step", "Wait; it goes on by itself.", RunbookEntry.PLANNED_WAIT);
@@ -160,25 +160,28 @@ public final class WaitAdvisor {
             case CORDONED ->
                 fitsNowhere(
                         cluster.isPresent()
-                                ? "Open the cordoned cluster " + name + " again: " + run("uncordon " + name)
+                                ? "Open the cordoned cluster " + name + " again: " + quotedCommand("uncordon " + name)
                                 : "Uncordon a cluster, or let " + app + " use others.");
             case NOT_READY ->
                 fitsNowhere("Bring " + cluster.orElse("a cluster that is not ready") + " back, or let " + app
                         + " use other clusters.");
             case NO_ROOM ->
                 fitsNowhere("Add nodes to " + cluster.orElse("a cluster") + ", or let " + app + " request less.");
-            case FAILED -> fitsNowhere("Remove the cause of the failure, and try again: " + run("resume " + app));
-            case NOT_REGISTERED -> fitsNowhere("Join the cluster: " + run("join " + name + " --tier TIER"));
+            case FAILED ->
+                fitsNowhere("Remove the cause of the failure, and try again: " + quotedCommand("resume " + app));
+            case NOT_REGISTERED -> fitsNowhere("Join the cluster: " + quotedCommand("join " + name + " --tier TIER"));
             case NO_KIND, NO_OPERATOR, NO_KAMELET ->
                 fitsNowhere("Install what is missing in a cluster that it may use.");
             case NO_WATCHDOG -> fitsNowhere("Run the watchdog in a cluster that it may use.");
             case LABEL_NOT_DECLARED ->
-                fitsNowhere("If the label is true, declare it: " + run("set cluster " + name + " label.KEY=VALUE"));
+                fitsNowhere("If the label is true, declare it: "
+                        + quotedCommand("set cluster " + name + " label.KEY=VALUE"));
             case NO_NETWORK_PATH -> fitsNowhere("Connect the clusters, or allow both components in one cluster.");
             case TOO_FAR -> fitsNowhere("Loosen the limit of the connection, or allow clusters that are closer.");
             case NOT_APART -> fitsNowhere("Join a cluster that its spread allows, or ask for fewer clusters.");
             case VALUE_UNKNOWN ->
-                fitsNowhere("Publish the value, or declare it: " + run("set cluster " + name + " METRIC=VALUE"));
+                fitsNowhere(
+                        "Publish the value, or declare it: " + quotedCommand("set cluster " + name + " METRIC=VALUE"));
             case CONSTRAINT_VIOLATED -> fitsNowhere("Loosen the constraint.");
             case ALGORITHM_UNKNOWN -> fitsNowhere("Upgrade Streams, or choose another ranking algorithm.");
             case NOT_NAMED ->
@@ -208,7 +211,7 @@ public final class WaitAdvisor {
     }
 
     /** Returns a command as the end of a sentence. */
-    private String run(String arguments) {
+    private String quotedCommand(String arguments) {
         return "`" + commands.of(arguments) + "`.";
     }
 }

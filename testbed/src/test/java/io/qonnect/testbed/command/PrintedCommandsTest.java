@@ -3,6 +3,8 @@ package io.qonnect.testbed.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.cli.Main;
+import io.qonnect.client.status.explain.MoveByHandExplainer;
+import io.qonnect.kb.name.AppKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +20,8 @@ import picocli.CommandLine;
 
 /** Checks that the CLI accepts every command line that appears in its own output or in the documentation. */
 class PrintedCommandsTest {
-    private static final Pattern PRINTED =
-            Pattern.compile("\\.suggestNext\\(|ommands(?:\\(\\))?\\.of\\((?!arguments)|rogram(?:\\(\\))? \\+ (?=\")");
+    private static final Pattern PRINTED = Pattern.compile(
+            "\\.suggestNext\\(|\\+ quotedCommand\\(|ommands(?:\\(\\))?\\.of\\((?!arguments)|rogram(?:\\(\\))? \\+ (?=\")");
     private static final Pattern WRITTEN = Pattern.compile("\\./qonnect ([^`\n]+)");
 
     @Test
@@ -41,6 +43,7 @@ class PrintedCommandsTest {
     @Test
     void acceptsPrintedCommands() throws IOException {
         List<String> commands = printed();
+        commands.add(MoveByHandExplainer.handBackArguments(AppKey.parse("retail/shop"), "web"));
         assertThat(commands).hasSizeGreaterThan(50);
         assertThat(faults(commands)).isEmpty();
     }
