@@ -35,17 +35,19 @@ public record KafkaConnectionSettings(String bootstrapServers, Map<String, Strin
      * Reads the connection settings from environment variables, and waits for an OAuth token server without a limit.
      */
     public static KafkaConnectionSettings of(Map<String, String> environment, List<String> problems) {
-        return of(environment, NO_TIMEOUT, problems);
+        return of(environment, FILE, NO_TIMEOUT, problems);
     }
 
     /**
      * Reads the connection settings from environment variables. If a broker answers, this also checks whether it
      * expects TLS.
      *
+     * @param fileSetting the variable or option with which the user has named the file, for the problems
      * @param timeout how long to wait for a token server that does not answer
      * @param problems receives one sentence per problem; if there are any, the returned value must not be used
      */
-    public static KafkaConnectionSettings of(Map<String, String> environment, Duration timeout, List<String> problems) {
+    public static KafkaConnectionSettings of(
+            Map<String, String> environment, String fileSetting, Duration timeout, List<String> problems) {
         int before = problems.size();
         String servers = environment.getOrDefault(SERVERS, "").strip();
         if (servers.isEmpty()) {
@@ -54,7 +56,8 @@ public record KafkaConnectionSettings(String bootstrapServers, Map<String, Strin
         String file = environment.getOrDefault(FILE, "").strip();
         KafkaConnectionSettings access = file.isEmpty()
                 ? open(servers)
-                : new KafkaConnectionSettings(servers, KafkaClientConfigReader.read(FILE, file, timeout, problems));
+                : new KafkaConnectionSettings(
+                        servers, KafkaClientConfigReader.read(fileSetting, file, timeout, problems));
         if (problems.size() == before) {
             TlsDetector.problem(access).ifPresent(problems::add);
         }

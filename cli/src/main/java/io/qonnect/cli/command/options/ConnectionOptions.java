@@ -132,11 +132,8 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
             environment.put(KafkaConnectionSettings.FILE, kafkaConfig);
         }
         List<String> problems = new ArrayList<>();
-        KafkaConnectionSettings access = KafkaConnectionSettings.of(environment, Duration.ZERO, problems);
-        if (kafkaConfig != null) {
-            problems.replaceAll(
-                    problem -> problem.replaceFirst("^" + KafkaConnectionSettings.FILE + " is", "--kafka-config is"));
-        }
+        String fileSetting = kafkaConfig == null ? KafkaConnectionSettings.FILE : "--kafka-config";
+        KafkaConnectionSettings access = KafkaConnectionSettings.of(environment, fileSetting, Duration.ZERO, problems);
         if (!problems.isEmpty()) {
             throw RequestFailed.refused(problems);
         }
