@@ -1,7 +1,9 @@
 package io.qonnect.client.backup;
 
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -38,5 +40,21 @@ public final class RestorePreconditions {
     private static boolean hasReported(FederationView view, String cluster) {
         ClusterProfile profile = view.profiles().get(cluster);
         return profile != null && profile.ready() && view.heartbeat(cluster).isPresent();
+    }
+
+    /**
+     * Returns the clusters to wait for. Clusters that were revoked or removed with {@code --forget} are left out, because no report of theirs counts.
+     */
+    public static List<String> awaitedClusters(Backup backup, List<String> without) {
+        List<String> names =
+                backup.clusters().stream().map(ClusterRegistration::name).toList();
+        without.stream().filter(name -> !names.contains(name)).findFirst().ifPresent(name -> {
+            throw RequestFailed.usage(
+                    "--without is \"" + name + "\"; the backup has " + String.join(", ", names) + ".");
+        });
+        return backup.clusters().stream()
+                .filter(cluster -> !cluster.forgotten() && !cluster.revoked() && !without.contains(cluster.name()))
+                .map(ClusterRegistration::name)
+                .toList();
     }
 }
