@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.qonnect.client.changes.ApplicationChange;
 import io.qonnect.client.changes.ApplicationChangeService;
 import io.qonnect.client.changes.ChangeAccess;
 import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.Right;
 import io.qonnect.client.changes.UserChangeWriter;
+import io.qonnect.client.changes.operation.ApplicationOperation;
 import io.qonnect.client.changes.operation.Operation;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.gateway.access.Rights;
@@ -60,6 +62,8 @@ class ArchitectureTest {
     @Test
     void noDoorBuildsAChangeOrWritesPastTheCheckOfItsRight() {
         assertThat(doorsThatUse(OperatorOrder.class, "<init>|builder|of.*")).isEmpty();
+        assertThat(doorsThatUse(ApplicationChange.class, "<init>|(re)?publishing|deleting|releasing"))
+                .isEmpty();
         assertThat(doorsThatUse(ClusterRegistration.class, "as[A-Z].*")).isEmpty();
         assertThat(doorsThatUse(UserChangeWriter.class, "spec|tenant|cluster|registration|order|reading"))
                 .isEmpty();
@@ -69,10 +73,15 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyTheHubAndCommandsThatNoGatewayRunsSendWithoutAnOperation() {
-        assertThat(doorsThatUse(ApplicationChangeService.class, "send"))
+    void onlyAnInvitationIsSentWithoutAnOperation() {
+        assertThat(doorsThatUse(ApplicationChangeService.class, "send")).isEmpty();
+        assertThat(doorsThatUse(RecordSender.class, "send")).containsOnly("ClusterInviter");
+    }
+
+    @Test
+    void onlyTheHubSendsWithoutAPrediction() {
+        assertThat(doorsThatUse(ApplicationOperation.class, "submit"))
                 .containsOnly("OwnershipEnder", "ResourcePublisher");
-        assertThat(doorsThatUse(RecordSender.class, "send")).containsOnly("ClusterInviter", "RestoreCommand");
     }
 
     @Test

@@ -256,7 +256,7 @@ public final class ApplicationChangeService {
     }
 
     /**
-     * Seals and sends a change without predicting Intake's verdict. That is for a hub, which reports the real verdict.
+     * Seals and sends a change without predicting Intake's verdict.
      *
      * @throws RequestFailed Refused if {@link #seal} finds a problem
      */

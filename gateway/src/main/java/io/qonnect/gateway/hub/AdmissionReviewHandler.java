@@ -7,6 +7,7 @@ import io.qonnect.admission.tenant.TenantDocumentCodec;
 import io.qonnect.admission.tenant.TenantOwnershipCheck;
 import io.qonnect.client.changes.ApplicationChange;
 import io.qonnect.client.changes.ApplicationChangeService;
+import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.status.TenantLimitPredictor;
 import io.qonnect.gateway.api.GatewayFederation;
 import io.qonnect.gateway.hub.AdmissionReview.Verdict;
@@ -86,15 +87,14 @@ public final class AdmissionReviewHandler {
      * @param isCheck whether the request only asks what would happen, as for a pull request. Such a refusal then fails it
      */
     private Verdict application(HubResource resource, @Nullable HubResource old, boolean isCheck) {
-        ApplicationChangeService changes =
-                new ApplicationChangeService(federation.changeOfHub(headers(resource), Instant.now()));
+        ChangeContext context = federation.changeOfHub(headers(resource), Instant.now());
         ReadResult<Application> read = resource.read();
         ReadResult<ApplicationChange> change =
-                read.then(application -> resource.change(application, headers(resource), changes));
+                read.then(application -> HubResource.seal(resource.publication(application), context));
         if (!change.isOk()) {
             return Verdict.of(false, change.problems());
         }
-        Verdict verdict = inFederation(changes, resource, read.orElseThrow(), isCheck);
+        Verdict verdict = inFederation(new ApplicationChangeService(context), resource, read.orElseThrow(), isCheck);
         if (!change.orElseThrow().hadClearValues()) {
             return verdict;
         }

@@ -1,6 +1,6 @@
 package io.qonnect.gateway.hub;
 
-import io.qonnect.client.changes.ApplicationChangeService;
+import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.SentChange;
 import io.qonnect.client.changes.UserChangeWriter;
 import io.qonnect.client.status.progress.ChangeVerdict;
@@ -25,9 +25,8 @@ record HubContext(
     private static final Set<String> ROUTINE =
             Set.of(PublicationState.PUBLISHED, TenantGate.REASON, "Accepted", "Placing", "Retiring", "Deleting");
 
-    ApplicationChangeService changes() {
-        return new ApplicationChangeService(
-                new GatewayFederation(model, writer).changeOfHub(headers(), clock.instant()));
+    ChangeContext change(ChangeHeaders headers) {
+        return new GatewayFederation(model, writer).changeOfHub(headers, clock.instant());
     }
 
     String owner() {

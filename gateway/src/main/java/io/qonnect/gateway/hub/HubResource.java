@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.application.MoveAnnotations;
 import io.qonnect.client.changes.ApplicationChange;
-import io.qonnect.client.changes.ApplicationChangeService;
+import io.qonnect.client.changes.ChangeContext;
+import io.qonnect.client.changes.operation.PublishApplication;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.problem.ReadResult;
-import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.util.List;
@@ -169,11 +169,15 @@ public record HubResource(
         }
     }
 
-    /** Returns the change that publishes the resource, sealed if the federation seals. Sealing parses the document, as {@link #read} does. */
-    ReadResult<ApplicationChange> change(
-            Application application, ChangeHeaders headers, ApplicationChangeService changes) {
+    /** Returns the operation that publishes the resource, whose application has been read. */
+    PublishApplication publication(Application application) {
+        return new PublishApplication(application, document());
+    }
+
+    /** Returns the change of a publication, sealed if the federation seals. Sealing parses the document, as {@link #read} does. */
+    static ReadResult<ApplicationChange> seal(PublishApplication publication, ChangeContext context) {
         synchronized (HubResource.class) {
-            return changes.seal(ApplicationChange.publishing(application, document(), headers));
+            return publication.seal(context);
         }
     }
 }

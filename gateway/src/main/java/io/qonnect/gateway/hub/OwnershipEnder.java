@@ -2,13 +2,14 @@ package io.qonnect.gateway.hub;
 
 import io.qonnect.admission.change.ChangeRequest;
 import io.qonnect.client.changes.ApplicationChange;
+import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.SentChange;
-import io.qonnect.client.changes.input.StoredSpecReader;
+import io.qonnect.client.changes.operation.ApplicationOperation;
+import io.qonnect.client.changes.operation.DeleteApplication;
+import io.qonnect.client.changes.operation.ReleaseApplication;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.name.AppKey;
-import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.record.DeadLetter;
-import io.qonnect.kb.record.ExpectedGeneration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,36 +44,31 @@ final class OwnershipEnder {
 
     /** Sends the deletion of an application once. Returns why Intake has refused it; empty = it has not. */
     Optional<DeadLetter> delete(AppKey key) {
-        SentChange change = isDeleting(key)
-                ? pending(key).orElseThrow()
-                : send(ApplicationChange.deleting(key, false, context.headers()));
+        SentChange change = isDeleting(key) ? pending(key).orElseThrow() : send(new DeleteApplication(key, false));
         return Optional.ofNullable(context.verdict(change).refusal());
     }
 
     /** Sends the release of an application once. Returns why Intake has refused it; empty = it has not. */
     Optional<DeadLetter> release(Wish owned) {
-        AppKey key = owned.application();
-        SentChange change = pending(key)
+        ReleaseApplication release = new ReleaseApplication(owned.application());
+        SentChange change = pending(owned.application())
                 .filter(earlier -> earlier.offset() > owned.generation())
-                .orElseGet(() -> send(ApplicationChange.releasing(key, context.headers())));
+                .orElseGet(() -> send(release));
         Optional<DeadLetter> refusal =
                 Optional.ofNullable(context.verdict(change).refusal());
         if (refusal.isEmpty() || change.request().kind() != ChangeRequest.Kind.Release) {
             return refusal;
         }
-        // an earlier release of Streams knows no release, but accepts the current version without an owner
-        ChangeHeaders headers =
-                ChangeHeaders.by(context.owner()).takingOver(true).expecting(ExpectedGeneration.of(owned.generation()));
-        Optional<ApplicationChange> again = ApplicationChange.republishing(
-                        key, context.model().read(state -> StoredSpecReader.written(state.view(), owned)), headers)
-                .value();
-        again.ifPresent(this::send);
+        ChangeContext request = context.change(context.headers());
+        Optional<ApplicationChange> again = release.asNewVersion(request, owned).value();
+        again.ifPresent(version -> sent.put(version.key(), release.submit(request, version)));
         return again.isPresent() ? Optional.empty() : refusal;
     }
 
-    private SentChange send(ApplicationChange change) {
-        SentChange result = context.changes().send(change);
-        sent.put(change.key(), result);
+    private SentChange send(ApplicationOperation operation) {
+        ChangeContext request = context.change(context.headers());
+        SentChange result = operation.submit(request, operation.change(request));
+        sent.put(operation.application(), result);
         return result;
     }
 

@@ -3,6 +3,9 @@ package io.qonnect.gateway.hub;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.admission.change.OwnerRelease;
 import io.qonnect.client.changes.ApplicationChange;
+import io.qonnect.client.changes.ChangeContext;
+import io.qonnect.client.changes.SentChange;
+import io.qonnect.client.changes.operation.PublishApplication;
 import io.qonnect.gateway.hub.ResourceStatus.Publication;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
@@ -91,13 +94,14 @@ final class ResourcePublisher {
                     context.report(resource, hold.health());
                     return hold.recheck();
                 }
-                ReadResult<ApplicationChange> change =
-                        resource.change(application, headers(resource), context.changes());
+                PublishApplication publish = resource.publication(application);
+                ChangeContext request = context.change(headers(resource));
+                ReadResult<ApplicationChange> change = HubResource.seal(publish, request);
                 if (!change.isOk()) {
                     context.report(resource, PublicationState.invalid(change.problems()), sent);
                     return Optional.empty();
                 }
-                sent = publication(resource, send(resource, change.orElseThrow()));
+                sent = noteSent(resource, publish.submit(request, change.orElseThrow()));
             }
         }
         context.report(
@@ -192,13 +196,11 @@ final class ResourcePublisher {
                 .withOffers(handovers.offersTo(resource));
     }
 
-    private long send(HubResource resource, ApplicationChange change) {
+    private Publication noteSent(HubResource resource, SentChange change) {
         ChangeHeaders.Offers offers = change.request().headers().offers();
-        // Intake's own verdict goes into the status, so a prediction of it would add nothing
-        long offset = context.changes().send(change).offset();
-        metadata.noteSent(resource, offset);
+        metadata.noteSent(resource, change.offset());
         offered.compute(resource.id(), (id, old) -> offers.givers().isEmpty() ? null : offers);
-        return offset;
+        return publication(resource, change.offset());
     }
 
     /**

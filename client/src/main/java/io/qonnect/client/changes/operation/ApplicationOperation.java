@@ -7,12 +7,14 @@ import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.ChangeRefusal;
 import io.qonnect.client.changes.RecordPosition;
 import io.qonnect.client.changes.Right;
+import io.qonnect.client.changes.SentChange;
 import io.qonnect.client.changes.warning.ChangeWarnings;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.status.progress.ChangeVerdict;
 import io.qonnect.client.status.progress.OperationProgress;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.topic.Topics;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,17 @@ public interface ApplicationOperation extends Operation<CheckedChange> {
         }
         ChangeWarnings.ofSealedValues(admitted, context.applications()).ifPresent(warnings::add);
         return new Plan<>(new CheckedChange(change, admitted, context.access().now()), warnings);
+    }
+
+    /** Returns the change as {@link #submit} would send it, or the problem that sealing makes the change too large. */
+    default ReadResult<ApplicationChange> seal(ChangeContext context) {
+        return new ApplicationChangeService(context).seal(change(context));
+    }
+
+    /** Sends the operation's change without predicting Intake's verdict. That is for a hub, which reports the real verdict. */
+    default SentChange submit(ChangeContext context, ApplicationChange change) {
+        context.access().require(right());
+        return new ApplicationChangeService(context).send(change);
     }
 
     @Override

@@ -53,16 +53,22 @@ public record DeleteApplication(AppKey application, boolean orphan) implements A
 
     /** Refuses an unknown application, which Intake would only ignore. A deletion may be repeated while the lead knows of it. */
     @Override
-    public ApplicationChange change(ChangeContext context) {
+    public Plan<CheckedChange> plan(ChangeContext context) {
         Optional<FederationView> view = view(context);
         if (view.isPresent() && view.get().decisionState().decision(application).isEmpty()) {
             context.newest(application);
         }
+        return ApplicationOperation.super.plan(context);
+    }
+
+    @Override
+    public ApplicationChange change(ChangeContext context) {
         if (orphan) {
             requireObjectsStay(
-                    view.orElseThrow(
-                            () -> RequestFailed.notAccepted(
-                                    "--orphan needs a Kafka user that may read, to check that the lead knows of it. Nothing was deleted.")));
+                    view(context)
+                            .orElseThrow(
+                                    () -> RequestFailed.notAccepted(
+                                            "--orphan needs a Kafka user that may read, to check that the lead knows of it. Nothing was deleted.")));
         }
         return ApplicationChange.deleting(application, orphan, context.headers());
     }
