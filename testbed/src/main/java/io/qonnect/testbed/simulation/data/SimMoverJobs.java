@@ -183,7 +183,8 @@ final class SimMoverJobs {
         if (files == null) {
             return new JobProgress.Failed("the snapshot does not exist");
         }
-        boolean wrong = job.spec.last() && world.mishap(0.03);
+        // few last restores end while faults go on, and many of their moves are given up for another reason
+        boolean wrong = job.spec.last() && world.mishap(0.1);
         if (wrong) {
             world.note(WRONG_RESTORE, site);
         }
