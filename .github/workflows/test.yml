@@ -84,4 +84,3 @@ jobs:
       - run: ./qonnect simulate --scenario load --seeds random:1000
       - run: ./qonnect simulate --scenario reports --seeds random:1000
       - run: ./qonnect simulate --scenario data --seeds random:1000
-      - run: ./qonnect simulate --mutants

@@ -10,9 +10,11 @@ import java.util.Map;
  * @param name short name with dashes
  * @param breaks what the bug breaks, in one line
  * @param scenario the simulation that must find the bug
+ * @param foundBy the invariant that must find the bug
+ * @param seed a seed in which that invariant has found the bug. Tests try it first
  * @param patches source changes
  */
-public record Mutant(String name, String breaks, Detector scenario, List<Patch> patches) {
+public record Mutant(String name, String breaks, Detector scenario, String foundBy, long seed, List<Patch> patches) {
     /** Returns the changed sources by path. */
     public Map<String, String> apply(ProjectSources sources) {
         Map<String, String> changed = new LinkedHashMap<>();

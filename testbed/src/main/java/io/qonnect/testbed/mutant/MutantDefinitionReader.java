@@ -32,6 +32,8 @@ public final class MutantDefinitionReader {
                 entry.field("scenario")
                         .map(name -> Detector.valueOf(name.value().asText()))
                         .orElse(Detector.faults),
+                text(entry, "foundBy"),
+                Long.parseLong(text(entry, "seed")),
                 field(entry, "patches").items().stream()
                         .map(MutantDefinitionReader::patch)
                         .toList());

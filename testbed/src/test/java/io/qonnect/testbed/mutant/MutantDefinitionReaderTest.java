@@ -43,6 +43,8 @@ class MutantDefinitionReaderTest {
                 "none",
                 "nothing",
                 Detector.faults,
+                "S1",
+                1,
                 List.of(new Patch(
                         "io/qonnect/kb/decision/DecisionLogReducer.java",
                         "public final class DecisionLogReducer",

@@ -14,6 +14,8 @@ class MutantSearchTest {
             "any",
             "anything",
             Detector.faults,
+            "S1",
+            1,
             List.of(new Patch(
                     "io/qonnect/kb/decision/DecisionLogReducer.java",
                     "public final class DecisionLogReducer",
