@@ -33,7 +33,8 @@ public final class HomeStartRule {
                 && draft.input.facts().state(home).receivesHeartbeats()
                 && draft.input.secrets().allows(component, home)
                 && draft.copiesOf(Slot.first(component.name())).stream()
-                        .noneMatch(other -> other.state().runs());
+                        .noneMatch(other ->
+                                other.state().runs() && !draft.input.facts().forgotten(other.cluster));
     }
 
     private static void start(DecisionDraft draft, String name, String home) {
