@@ -67,6 +67,17 @@ public final class VolumePinningRule {
      */
     private static boolean mayHoldData(DecisionDraft draft, CopyDraft copy) {
         boolean served = copy.before != null && copy.before.state() == CopyState.Serving;
-        return served || ComponentData.dataCluster(draft, copy.component) == null;
+        String home = ComponentData.dataCluster(draft, copy.component);
+        return served || home == null || isGivenUp(draft, copy.component, home);
+    }
+
+    /** Whether a version without {@code data} has left a home that is still excluded. Adding {@code data} must not undo a start that has succeeded. */
+    private static boolean isGivenUp(DecisionDraft draft, String name, String home) {
+        return !draft.data.hasStatus(name)
+                && draft.input
+                        .spec()
+                        .component(name)
+                        .filter(component -> component.data() != null && !ComponentData.wantsDataIn(component, home))
+                        .isPresent();
     }
 }
