@@ -180,6 +180,9 @@ final class SimComponent {
             cluster.beforeWrite();
             hasData = outcome.hasData();
             refusal = outcome.refusal();
+            if (!hasData && refusal == null && command.action() == Command.Action.Run) {
+                ledger.onRunWithoutData();
+            }
         }
         if (refusal == null) {
             applyObjects(command);

@@ -74,10 +74,16 @@ final class WriteLedger {
         world.log(key + " counts its writes again, in " + home);
     }
 
+    /** Notes that an agent runs a version without {@code data}, with which a user accepts the loss of deleted claims. */
+    void onRunWithoutData() {
+        givenUp |= !lostInPause.isEmpty();
+    }
+
     void onStart(SimComponent site, SimVolume volume, boolean needsPermit) {
         String cluster = site.cluster.name;
-        // a version without data is the way to start on the claims as they are
-        givenUp |= !needsPermit && !lostInPause.isEmpty();
+        if (!needsPermit) {
+            onRunWithoutData();
+        }
         checkOneWriter();
         InvariantViolation.unless(
                 givenUp ? !needsPermit || !(volume.content.torn() || volume.overtaken) : isCurrent(volume),
