@@ -179,6 +179,7 @@ final class SimComponent {
             PermitKeeper.Outcome outcome = new PermitKeeper(port, command, world.now()).apply();
             cluster.beforeWrite();
             hasData = outcome.hasData();
+            progress = hasData ? progress : null;
             refusal = outcome.refusal();
             if (!hasData && refusal == null && command.action() == Command.Action.Run) {
                 ledger.onRunWithoutData();
