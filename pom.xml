@@ -42,6 +42,8 @@
     <class-archive.skip>true</class-archive.skip>
     <!-- Each JVM takes seconds to warm up. Only modules that are built while no other one can be have two. -->
     <jvms>1</jvms>
+    <!-- Most unit tests end before the optimizing compiler would pay. -->
+    <jit.level>1</jit.level>
     <!-- By default, each concatenation of strings generates classes when it first runs, which slows down every start. -->
     <string.concatenation>-XDstringConcat=inline</string.concatenation>
     <kafka.version>4.3.1</kafka.version>
@@ -262,7 +264,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
         <!-- Without nodelay, the JDK's HTTP server in tests delays each
              response by 40 ms. -->
-        <configuration><forkCount>${jvms}</forkCount><excludedGroups>${slow.tests}</excludedGroups><argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
+        <configuration><forkCount>${jvms}</forkCount><excludedGroups>${slow.tests}</excludedGroups><argLine>@{argLine} -XX:TieredStopAtLevel=${jit.level} -XX:+UseSerialGC -Dsun.net.httpserver.nodelay=true</argLine></configuration>
       </plugin>
     </plugins>
   </build>
