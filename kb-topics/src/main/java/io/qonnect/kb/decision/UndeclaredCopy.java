@@ -16,6 +16,7 @@ public record UndeclaredCopy(String component, String cluster, String mismatch) 
     public String remedy() {
         return "If the copy is yours, allow " + cluster + " for " + component
                 + ", or declare the cluster's tier or labels. If not, exclude " + cluster
-                + " under the clusterAffinity of " + component + ", or remove the cluster.";
+                + " under the clusterAffinity of " + component
+                + ", or remove the cluster. Either may give up the data of that copy.";
     }
 }

@@ -155,6 +155,9 @@ final class DataUsers {
                         || (next.excluded() != null && isHome(application, next.name(), next.excluded())))) {
             ledger.giveUp();
         }
+        if (disownsHome(application, next)) {
+            ledger.giveUp();
+        }
         world.log(application.key + " has " + next);
         federation.publish(application);
     }
@@ -165,6 +168,19 @@ final class DataUsers {
                         .decision(application)
                         .filter(decision -> cluster.equals(decision.homes().get(component)))
                         .isPresent();
+    }
+
+    /** Whether a version answers that an undeclared copy is not the user's own. A copy that reports its data stays the home all the same. */
+    private boolean disownsHome(SimApplication application, ComponentVersion next) {
+        WriteLedger ledger = application.ledger(next.name());
+        String home = ledger.home();
+        return home != null
+                && home.equals(next.excluded())
+                && federation.decision(application).stream()
+                        .flatMap(decision -> decision.undeclared().stream())
+                        .anyMatch(copy -> copy.component().equals(next.name())
+                                && copy.cluster().equals(home))
+                && ledger.sites().stream().noneMatch(site -> site.cluster.name.equals(home) && site.record != null);
     }
 
     private void delete(SimApplication application) {
