@@ -36,6 +36,7 @@ import org.openqa.selenium.Keys;
 
 /** One visit to the console, in Chromium. The steps build on each other, so that the application is placed only once. */
 @OnFleet
+@Tag("ordered")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConsoleIT {
