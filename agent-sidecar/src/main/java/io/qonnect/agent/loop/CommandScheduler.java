@@ -59,6 +59,9 @@ final class CommandScheduler {
             state.scaleState = new ScaleToZeroController.ScaleToZeroState();
             state.pruneState = new ObsoleteObjectPruner.PruneState();
             loop.reconciler().actions().dropOld(command.component());
+            if (state.reported != null) {
+                loop.reconciler().actions().dropIfGone(state.reported);
+            }
         }
         state.command = command;
         state.attempts = 0;

@@ -192,6 +192,7 @@ public final class ClaimRetention {
                         "is used again or marked to be kept, and no longer expires");
             } else {
                 api.delete(ref, live);
+                actions.dropOld(claim.component());
                 actions.recordDeletion(
                         claim.component(), ref, "no application has asked for it until " + claim.expires());
             }

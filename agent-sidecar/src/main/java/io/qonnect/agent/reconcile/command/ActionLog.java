@@ -2,6 +2,8 @@ package io.qonnect.agent.reconcile.command;
 
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.ObjectAction;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,7 +26,7 @@ public final class ActionLog {
     /** Number of actions that a report carries at most. */
     static final int MAX_ACTIONS = 100;
 
-    /** Time after which the lead is assumed to have read an action, if the lead has sent a command since. */
+    /** Time after which the lead is assumed to have read an action. */
     private static final Duration READ_AFTER = Duration.ofMinutes(10);
 
     private final Clock clock;
@@ -55,13 +57,21 @@ public final class ActionLog {
         return List.copyOf(actions.getOrDefault(component, List.of()));
     }
 
-    /** Drops the actions that the lead has long since read. Called when a new command arrives. */
+    /** Drops the actions that the lead has long since read. Called when a new command arrives, or a claim expires. */
     public synchronized void dropOld(ComponentKey component) {
         Instant limit = clock.instant().minus(READ_AFTER);
         actions.computeIfPresent(component, (key, list) -> {
             list.removeIf(action -> action.at().isBefore(limit));
             return list.isEmpty() ? null : list;
         });
+    }
+
+    /** Drops the actions of a sent report that says Gone. The lead does not keep such a report, and would take repeated actions for new ones. */
+    public synchronized void dropIfGone(ComponentReport sent) {
+        List<ObjectAction> list = actions.get(sent.component());
+        if (list != null && sent.condition() == CopyCondition.Gone) {
+            list.removeAll(sent.actions());
+        }
     }
 
     public synchronized void forget(ComponentKey component) {
