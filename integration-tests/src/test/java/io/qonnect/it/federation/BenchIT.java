@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 /** Checks that a fault benchmark measures the fault and repairs it. The measured times are not asserted. */
 @OnFleet
 class BenchIT {
-    /** This test is run only by hand, because {@code RestartIT} already covers the failover of Streams. */
     @Test
     @Tag("slow")
     void measuresTheLossOfAStreamsInstance() throws Exception {
