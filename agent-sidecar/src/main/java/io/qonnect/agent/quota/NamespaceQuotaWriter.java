@@ -154,6 +154,7 @@ public final class NamespaceQuotaWriter {
             quota = write(QuotaObjects.quota(namespace, systemId, limits), Optional.empty());
         }
         waitingSince = null;
+        waker.onLimits(limits.hard());
         waker.wake(lastPolicy == null || policy.equals(lastPolicy) ? limits.entitled() : allRefused(snapshot), now);
         lastPolicy = policy;
         // while admission applies the higher limits, a deleted pod would come back

@@ -37,6 +37,8 @@ final class QuotaCalculator {
     /** The amount of a resource that is not bounded. Sums with it stay at that amount. */
     private static final long UNBOUNDED = Long.MAX_VALUE;
 
+    private final RaisePacer pacer = new RaisePacer();
+
     /** The last allowance of each workload, without room; null = nothing was calculated yet. */
     private @Nullable Map<String, QuotaAmount> earlier;
 
@@ -101,9 +103,11 @@ final class QuotaCalculator {
         QuotaAmount lacking = QuotaAmount.NONE;
         List<ObjectRef> entitled = new ArrayList<>();
         Map<String, Long> shares = new TreeMap<>();
+        Map<String, QuotaAmount> placedWithRoom = new HashMap<>(placed);
         for (PlacedWorkload workload : workloads) {
             WorkloadUsage usage = snapshot.usageOf(workload.name());
             sum = sum.plus(workload.room(usage));
+            placedWithRoom.merge(workload.name(), workload.room(usage), QuotaAmount::plus);
             shares.put(
                     workload.name(),
                     placed.getOrDefault(workload.name(), QuotaAmount.NONE).pods() + workload.roomPods());
@@ -118,9 +122,13 @@ final class QuotaCalculator {
                         sum.plus(uncountedShare.minWith(snapshot.used())).times(2))
                 .maxWith(first ? snapshot.used() : QuotaAmount.NONE);
         sum = sum.plus(uncountedShare);
-        QuotaAmount used =
-                PlacedClaims.without(snapshot.used().maxWith(facts.charged())).minWith(ceiling);
-        QuotaAmount hard = lacking.equals(QuotaAmount.NONE) ? sum : sum.maxWith(used.plus(lacking));
+        boolean lacksPods = !lacking.equals(QuotaAmount.NONE);
+        // admission charges a pod before the agent sees whose pod it is
+        QuotaAmount unseen = PlacedClaims.without(facts.charged()).minus(snapshot.used());
+        QuotaAmount withheld =
+                pacer.withheld(podExcess(snapshot, placedWithRoom).plus(unseen), lacksPods, now);
+        QuotaAmount used = snapshot.used().plus(unseen).minus(withheld).minWith(ceiling);
+        QuotaAmount hard = lacksPods ? sum.maxWith(used.plus(lacking)) : sum;
         return new Limits(
                 hard, keptNow, !hard.equals(sum), entitled, shares, uncounted.isEmpty() ? null : uncounted.get(0));
     }

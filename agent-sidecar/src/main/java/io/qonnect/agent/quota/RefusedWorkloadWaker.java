@@ -6,6 +6,7 @@ import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
+import io.qonnect.demand.QuotaAmount;
 import io.qonnect.kb.record.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,10 +32,20 @@ final class RefusedWorkloadWaker {
     private final MemberClusterApi api;
     private final Map<ObjectRef, Attempt> attempts = new HashMap<>();
 
+    private QuotaAmount hard = QuotaAmount.NONE;
+
     private record Attempt(Instant next, Duration pause) {}
 
     RefusedWorkloadWaker(MemberClusterApi api) {
         this.api = api;
+    }
+
+    /** Notes the limits that admission applies. A raise ends all pauses, since other pods may take what is not used at once. */
+    void onLimits(QuotaAmount applied) {
+        if (!applied.minus(hard).equals(QuotaAmount.NONE)) {
+            attempts.clear();
+        }
+        hard = applied;
     }
 
     /** Wakes the workloads, with growing pauses for each that stays refused. */

@@ -315,6 +315,7 @@ class TenantQuotaTest {
                 .doesNotContain("patch Deployment shop/worker");
 
         startPods("worker", 100, "100m");
+        cluster.pass(Duration.ofSeconds(10));
         assertThat(hard("pods")).as("use counts up to twice the quota").isEqualTo("9");
         cluster.edit(web, "status: {conditions: []}");
         assertThat(hard("pods")).isEqualTo("4");
@@ -327,6 +328,37 @@ class TenantQuotaTest {
         cluster.loop.quotas().onPolicy("shop", null);
         cluster.settle();
         assertThat(cluster.api.writes).contains("patch Deployment shop/worker");
+    }
+
+    /** A controller tries again whenever one of its pods changes, so a pod that is still starting would take the next raise too. */
+    @ParameterizedTest
+    @CsvSource({"worker, 1", "worker, 3", "unplaced, 1", "unplaced, 3"})
+    void raisesAgainOnlyWhenThePodThatTookARaiseHasStarted(String taker, int raisesTaken) {
+        enforce(25);
+        ObjectNode web = deployment("web", 1, "100m");
+        cluster.send(Manifests.run(1, web));
+        cluster.send(Manifests.run(WORKER, 2, 2, deployment("worker", 1, "100m")));
+        startPods("web", 1, "100m");
+        startPods(taker, 3, "100m");
+        cluster.edit(web, "status: {" + REFUSED + "}");
+        cluster.pass(Duration.ofMinutes(10));
+
+        for (int taken = 0; taken < raisesTaken; taken++) {
+            cluster.edit(QUOTA, "status: {used: {pods: '" + (5 + taken) + "'}}");
+            assertThat(hard("pods"))
+                    .asInt()
+                    .as("the pod is charged, and not seen yet")
+                    .isEqualTo(5 + taken);
+            cluster.api.make(pod(taker, 3 + taken, "100m"));
+            cluster.pass(Duration.ofSeconds(5));
+            assertThat(hard("pods")).asInt().isEqualTo(5 + taken);
+
+            cluster.api.writes.clear();
+            cluster.pass(Duration.ofSeconds(10));
+            assertThat(hard("pods")).asInt().isEqualTo(6 + taken);
+            assertThat(cluster.api.writes)
+                    .containsSubsequence("apply ResourceQuota shop/qonnect-tenant", "patch Deployment shop/web");
+        }
     }
 
     @Test
