@@ -80,6 +80,8 @@
             <configuration><skip>${skip.quick}</skip><includes><include>**/WholePathIT.java</include></includes></configuration></execution>
           <execution><id>default</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><skip>${skip.integration}</skip><forkCount>${jvms}</forkCount>
+              <!-- ReleasedTopicsIT takes as long as all others, so it has to start early. -->
+              <runOrder>reversealphabetical</runOrder>
               <excludes><exclude>**/lead/*IT.java</exclude><exclude>**/SimApiServerIT.java</exclude><exclude>**/WholePathIT.java</exclude>
                 <exclude>**/federation/*IT.java</exclude><exclude>${heavy.tests}</exclude></excludes></configuration></execution>
           <execution><id>lead</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
