@@ -44,6 +44,22 @@ public final class Browser implements AutoCloseable {
                 && (one.getAttribute('aria-label') ?? one.innerText).trim().startsWith(arguments[0]));
             """;
 
+    /**
+     * A script that lets the next click reach only the given element. The driver clicks at a position, from which a part of the page
+     * that has just loaded may have pushed the element away.
+     */
+    private static final String AIM = """
+            window.aimedAt = arguments[0];
+            window.guardClick ??= (event) => {
+                if (window.aimedAt?.contains(event.target)) window.aimedAt = null;
+                if (window.aimedAt) {
+                    event.preventDefault();
+                    event.stopPropagation();
+                }
+            };
+            addEventListener('click', window.guardClick, true);
+            """;
+
     private static final String AXE = """
             axe.run({resultTypes: ['violations']}).then(({violations}) => arguments[0](violations
                 .filter(({impact}) => impact === 'serious' || impact === 'critical')
@@ -102,7 +118,12 @@ public final class Browser implements AutoCloseable {
         patiently().untilAsserted(() -> {
             Object found = run(FIND, name);
             assertThat(found).as("%s in: %s", name, text("body")).isNotNull();
-            ((WebElement) Objects.requireNonNull(found)).click();
+            WebElement element = (WebElement) Objects.requireNonNull(found);
+            run(AIM, element);
+            element.click();
+            assertThat(run("return !window.aimedAt"))
+                    .as("the click has reached %s", name)
+                    .isEqualTo(true);
         });
     }
 
