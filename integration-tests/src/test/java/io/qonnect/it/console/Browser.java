@@ -66,6 +66,11 @@ public final class Browser implements AutoCloseable {
                 .flatMap(({id, nodes}) => nodes.map((node) => `${id}: ${node.html} ${node.failureSummary}`))));
             """;
 
+    private static final String TOO_WIDE = """
+            return [...document.querySelectorAll('body *')].filter((one) => one.getBoundingClientRect().right > document.documentElement.clientWidth)
+                .slice(0, 5).map((one) => one.outerHTML.slice(0, 200));
+            """;
+
     private final ChromeDriver driver;
 
     /** Starts the browser. Skips the test where Chromium is missing, except when {@code CI} is set. */
@@ -195,7 +200,7 @@ public final class Browser implements AutoCloseable {
                 .as(driver.getCurrentUrl())
                 .isEmpty();
         assertThat(number("return document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-                .as("overflow of " + driver.getCurrentUrl())
+                .as(() -> "overflow of " + driver.getCurrentUrl() + ", by " + run(TOO_WIDE))
                 .isZero();
     }
 

@@ -6,9 +6,14 @@ import io.qonnect.gateway.fixture.RecordedGateway;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The page Savings, against a gateway with recorded topics. */
 @Tag("slow")
@@ -33,11 +38,7 @@ class ConsoleSavingsIT {
                 Browser browser = new Browser()) {
             gateway.add(Topics.HISTORY, "totals", Json.mapper().readTree(DAY.formatted(gateway.now())));
 
-            browser.driver().executeCdpCommand("Network.enable", Map.of());
-            browser.driver()
-                    .executeCdpCommand(
-                            "Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", "Bearer admin")));
-            browser.open("http://127.0.0.1:" + gateway.port() + "/savings");
+            open(browser, gateway);
 
             browser.awaitText("[aria-label='Money']", "saved a month", "11.5 EUR saved in 24 h");
             browser.awaitText("[aria-label='By application']", "45.6 EUR saved", "1 outage avoided");
@@ -56,5 +57,37 @@ class ConsoleSavingsIT {
             browser.assertAccessible();
             assertThat(browser.errors()).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4.000000000000001", "1, 1e15", "15, 3"})
+    void fitsOnAPhoneWithChartsAndManyTeams(int nameRepeats, String baseline) throws IOException {
+        String totals = IntStream.range(0, 60)
+                .mapToObj(team ->
+                        "{'application': '%s-%d/web', 'seconds': 300, 'used': {'money': {'EUR': 4}}, 'baseline': {'money': {'EUR': %s}}}"
+                                .formatted("team".repeat(nameRepeats), team, baseline))
+                .collect(Collectors.joining(", "));
+        try (RecordedGateway gateway = new RecordedGateway();
+                Browser browser = new Browser()) {
+            for (int hours = 2; hours >= 0; hours--) {
+                String record =
+                        "{'at': '%s', 'totals': [%s]}".formatted(gateway.now().minus(Duration.ofHours(hours)), totals);
+                gateway.add(Topics.HISTORY, "totals", Json.mapper().readTree(record.replace('\'', '"')));
+            }
+            open(browser, gateway);
+            browser.element(".chart canvas");
+
+            browser.width(375);
+
+            browser.assertAccessible();
+        }
+    }
+
+    private static void open(Browser browser, RecordedGateway gateway) {
+        browser.driver().executeCdpCommand("Network.enable", Map.of());
+        browser.driver()
+                .executeCdpCommand(
+                        "Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", "Bearer admin")));
+        browser.open("http://127.0.0.1:" + gateway.port() + "/savings");
     }
 }
