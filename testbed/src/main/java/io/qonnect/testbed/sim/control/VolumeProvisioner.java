@@ -27,9 +27,7 @@ final class VolumeProvisioner implements Reconciler {
             return;
         }
         if (!spec.has("volumeName")) {
-            // this change is reconciled in turn, which sets the status
             objects.edit(claim, object -> object.withObject("/spec").put("volumeName", volume));
-            return;
         }
         objects.editStatus(claim, status -> {
             status.put("phase", "Bound");
