@@ -6,7 +6,6 @@ import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.document.ValueChecks;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.DeclaredPool;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
 import io.qonnect.kb.cluster.SecretScope;
@@ -47,7 +46,6 @@ public final class ClusterReader {
             "forgotten",
             "forced",
             "elastic",
-            "pools",
             "connectivity",
             "revoked",
             "secrets");
@@ -114,8 +112,6 @@ public final class ClusterReader {
                 at.field("elastic").flatMap(new NodeAutoscalingLimitsReader(checks)::read);
         Optional<Connectivity> connectivity =
                 at.field("connectivity").flatMap(new ClusterConnectivityReader(checks)::read);
-        Map<String, DeclaredPool> pools =
-                at.field("pools").map(new DeclaredPoolReader(checks)::read).orElse(Map.of());
         boolean revoked = flag(at, "revoked");
         Optional<SecretScope> secrets = at.field("secrets").flatMap(scope -> checks.oneOf(scope, SCOPES));
         if (name.isEmpty() || tier.isEmpty()) {
@@ -133,7 +129,6 @@ public final class ClusterReader {
                 forgotten,
                 forced,
                 elastic.orElse(null),
-                pools,
                 connectivity.orElse(null),
                 revoked,
                 secrets.orElse(null),

@@ -22,7 +22,6 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -81,9 +80,7 @@ class UnannouncedChangesTest {
                         trials,
                         null,
                         List.of(),
-                        null,
-                        Map.of(),
-                        0));
+                        null));
         loop.onChanged(OF_PODS);
     }
 

@@ -2,7 +2,6 @@ package io.qonnect.agent.observe;
 
 import io.qonnect.kb.cluster.Resources;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Creates a {@link PodView} without the values that most tests do not need. */
@@ -35,8 +34,6 @@ public final class TestPods {
                 List.of(),
                 null,
                 List.of(),
-                null,
-                Map.of(),
-                0);
+                null);
     }
 }

@@ -4,24 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.demand.PodRequestCalculator;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.camel.CamelTraitEditor;
 import io.qonnect.kb.cluster.GpuResources;
-import io.qonnect.kb.cluster.ResourceList;
 import io.qonnect.kb.cluster.Resources;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Reads from the manifests of a component what its pods need of nodes, and how many GPUs they request. */
 public final class NodeNeedsReader {
     private static final String REQUIRED_TERMS =
             "/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution/nodeSelectorTerms";
+    private static final String HOSTNAME = "kubernetes.io/hostname";
 
     private final Set<PodNodeNeeds> workloads = new LinkedHashSet<>();
-    private final List<PodGroup> groups = new ArrayList<>();
     private final Resources largestPod;
     private long gpus;
     private long gpusOfOneReplica;
@@ -38,16 +35,7 @@ public final class NodeNeedsReader {
     }
 
     public NodeNeeds needs() {
-        return new NodeNeeds(
-                workloads.isEmpty() ? NodeNeeds.NONE.workloads() : List.copyOf(workloads),
-                largestPod,
-                groups.stream()
-                        .anyMatch(group -> !group.priorityClass().isEmpty()
-                                || !group.runtimeClass().isEmpty()));
-    }
-
-    List<PodGroup> groups() {
-        return groups;
+        return new NodeNeeds(workloads.isEmpty() ? NodeNeeds.NONE.workloads() : List.copyOf(workloads), largestPod);
     }
 
     /** Returns the GPUs that all pods request together. For a component without pods, returns those of one pod of each workload. */
@@ -65,17 +53,7 @@ public final class NodeNeedsReader {
         long podGpus = PodRequestCalculator.peak(pod, NodeNeedsReader::containerGpus);
         gpus += podGpus * Math.max(0, pods);
         gpusOfOneReplica += podGpus;
-        PodNodeNeeds needs = new PodNodeNeeds(terms(pod), tolerations(pod), podGpus > 0);
-        workloads.add(needs);
-        Resources request = kind.isIntegration()
-                ? PodRequestCalculator.ofTrait(CamelTraitEditor.of(manifest, "container"))
-                : PodRequestCalculator.ofSpec(pod);
-        groups.add(new PodGroup(
-                Math.max(0, pods),
-                new ResourceList(request, PodRequestCalculator.extended(pod)),
-                needs,
-                pod.path("priorityClassName").asText(""),
-                pod.path("runtimeClassName").asText("")));
+        workloads.add(new PodNodeNeeds(terms(pod), tolerations(pod), podGpus > 0));
     }
 
     private static int containerGpus(JsonNode container) {
@@ -85,7 +63,7 @@ public final class NodeNeedsReader {
     }
 
     /** Returns the terms of the required node affinity, each with the conditions of {@code nodeSelector} and {@code nodeName}. */
-    static List<List<PodNodeNeeds.Requirement>> terms(JsonNode pod) {
+    private static List<List<PodNodeNeeds.Requirement>> terms(JsonNode pod) {
         List<PodNodeNeeds.Requirement> always = new ArrayList<>();
         pod.path("nodeSelector")
                 .properties()
@@ -93,15 +71,12 @@ public final class NodeNeedsReader {
                         label.getKey(), "In", List.of(label.getValue().asText()))));
         if (!pod.path("nodeName").asText("").isEmpty()) {
             always.add(new PodNodeNeeds.Requirement(
-                    PodNodeNeeds.HOSTNAME, "In", List.of(pod.path("nodeName").asText())));
+                    HOSTNAME, "In", List.of(pod.path("nodeName").asText())));
         }
         List<List<PodNodeNeeds.Requirement>> terms = new ArrayList<>();
         for (JsonNode term : pod.at(REQUIRED_TERMS)) {
             List<PodNodeNeeds.Requirement> all = new ArrayList<>(always);
-            for (JsonNode expression : Stream.of("matchExpressions", "matchFields")
-                    .map(term::path)
-                    .flatMap(JsonNode::valueStream)
-                    .toList()) {
+            for (JsonNode expression : term.path("matchExpressions")) {
                 List<String> values = new ArrayList<>();
                 expression.path("values").forEach(value -> values.add(value.asText()));
                 all.add(new PodNodeNeeds.Requirement(
@@ -114,7 +89,7 @@ public final class NodeNeedsReader {
         return terms.isEmpty() ? List.of(always) : terms;
     }
 
-    static List<PodNodeNeeds.Toleration> tolerations(JsonNode pod) {
+    private static List<PodNodeNeeds.Toleration> tolerations(JsonNode pod) {
         List<PodNodeNeeds.Toleration> all = new ArrayList<>();
         for (JsonNode one : pod.path("tolerations")) {
             all.add(new PodNodeNeeds.Toleration(
@@ -123,10 +98,6 @@ public final class NodeNeedsReader {
                             ? null
                             : one.path("value").asText(""),
                     one.path("effect").asText("")));
-        }
-        // a pod that names its node bypasses the scheduler
-        if (!pod.path("nodeName").asText("").isEmpty()) {
-            all.add(new PodNodeNeeds.Toleration("", null, "NoSchedule"));
         }
         // the admission plugin ExtendedResourceToleration lets a pod tolerate the taint that is named after a resource
         // it requests

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -61,6 +60,7 @@ final class OpenReservations {
     /** Expected request of components that must stop elsewhere before they start here. */
     private final Map<ComponentKey, Resources> expected = new HashMap<>();
 
+    private Resources sum = Resources.ZERO;
     private long beats;
 
     /**
@@ -73,25 +73,19 @@ final class OpenReservations {
      */
     private record LastReport(Stamp stamp, String incarnation, long sequence, long beats) {}
 
-    /** Returns the components that have a reservation, in order. */
-    Set<ComponentKey> components() {
-        Set<ComponentKey> all = new TreeSet<>(open.keySet());
-        all.addAll(unbound);
-        all.addAll(expected.keySet());
-        return all;
+    Resources sum() {
+        return expected.values().stream().reduce(reserved(), Resources::plus);
     }
 
-    /** Returns all that is reserved for a component. */
-    Resources of(ComponentKey component) {
-        Resources reserved =
-                open.getOrDefault(component, new TreeMap<>()).values().stream().reduce(Resources.ZERO, Resources::plus);
-        Resources toReturn =
-                unbound.contains(component) ? requests.getOrDefault(component, Resources.ZERO) : Resources.ZERO;
-        return reserved.maxWith(toReturn).plus(expectedOf(component));
+    /**
+     * Returns the total of all reservations, except the capacity reserved for the given component's own expected start.
+     */
+    Resources sumFor(ComponentKey component) {
+        return sum().minus(expected.getOrDefault(component, Resources.ZERO));
     }
 
-    Resources expectedOf(ComponentKey component) {
-        return expected.getOrDefault(component, Resources.ZERO);
+    private Resources reserved() {
+        return unbound.stream().map(this::unreserved).reduce(sum, Resources::plus);
     }
 
     void expect(ComponentKey component, Resources all) {
@@ -104,6 +98,13 @@ final class OpenReservations {
      */
     boolean cancelExpected(ComponentKey component) {
         return expected.remove(component) != null;
+    }
+
+    /** Returns the part of a copy's total request that its open reservations do not cover. */
+    private Resources unreserved(ComponentKey component) {
+        Resources reserved =
+                open.getOrDefault(component, new TreeMap<>()).values().stream().reduce(Resources.ZERO, Resources::plus);
+        return requests.getOrDefault(component, Resources.ZERO).minus(reserved).maxWith(Resources.ZERO);
     }
 
     /** Sets the total request of a running copy. */
@@ -120,6 +121,7 @@ final class OpenReservations {
     void reserveMore(ComponentKey component, Stamp stamp, Resources more) {
         if (!isCounted(component, stamp)) {
             open.computeIfAbsent(component, c -> new TreeMap<>()).merge(stamp, more, Resources::plus);
+            sum = sum.plus(more);
         }
     }
 
@@ -128,7 +130,11 @@ final class OpenReservations {
         boolean wasToReturn = unbound.remove(component) && requests.containsKey(component);
         requests.remove(component);
         givenUp.remove(component);
-        return open.remove(component) != null || wasToReturn;
+        TreeMap<Stamp, Resources> old = open.remove(component);
+        if (old != null) {
+            old.values().forEach(amount -> sum = sum.minus(amount));
+        }
+        return old != null || wasToReturn;
     }
 
     /** Ends the component's reservations made by decisions newer than {@code stamp}. Returns whether there were any. */
@@ -146,6 +152,7 @@ final class OpenReservations {
         }
         Map<Stamp, Resources> ended = part.apply(byStamp);
         boolean any = !ended.isEmpty();
+        ended.values().forEach(amount -> sum = sum.minus(amount));
         ended.clear();
         if (byStamp.isEmpty()) {
             open.remove(component);
@@ -158,9 +165,11 @@ final class OpenReservations {
      * node. Returns whether any was reserved.
      */
     boolean giveUp(ComponentKey component) {
-        if (scheduledReports.containsKey(component) || open.remove(component) == null) {
+        TreeMap<Stamp, Resources> kept = scheduledReports.containsKey(component) ? null : open.remove(component);
+        if (kept == null) {
             return false;
         }
+        kept.values().forEach(amount -> sum = sum.minus(amount));
         unbound.remove(component);
         givenUp.add(component);
         return true;
@@ -211,23 +220,24 @@ final class OpenReservations {
 
     /**
      * Applies a node report, which ends the reservations of all copies whose pods were reported as scheduled before the
-     * node report. From now on, the requests of those pods are counted in the node reports. Returns whether a reservation ended.
+     * node report. From now on, the requests of those pods are counted in the node reports.
      */
-    boolean onNode(String incarnation, long sequence) {
-        return count(at -> sequence > at.sequence || !incarnation.equals(at.incarnation));
+    void onNode(String incarnation, long sequence) {
+        count(at -> sequence > at.sequence || !incarnation.equals(at.incarnation));
     }
 
     /**
      * Counts a heartbeat, and ends the reservations of pods that were reported as scheduled at least
-     * {@link #BUFFERED_HEARTBEATS} heartbeats ago. Returns whether a reservation ended.
+     * {@link #BUFFERED_HEARTBEATS} heartbeats ago. Returns whether the reserved total changed.
      */
     boolean heartbeat() {
         beats++;
-        return count(at -> beats - at.beats >= BUFFERED_HEARTBEATS);
+        Resources before = sum();
+        count(at -> beats - at.beats >= BUFFERED_HEARTBEATS);
+        return !sum().equals(before);
     }
 
-    private boolean count(Predicate<LastReport> isCounted) {
-        boolean ended = false;
+    private void count(Predicate<LastReport> isCounted) {
         for (Iterator<Map.Entry<ComponentKey, LastReport>> all =
                         scheduledReports.entrySet().iterator();
                 all.hasNext(); ) {
@@ -235,10 +245,9 @@ final class OpenReservations {
             LastReport at = one.getValue();
             if (isCounted.test(at)) {
                 all.remove();
-                ended |= count(one.getKey(), at.stamp);
+                count(one.getKey(), at.stamp);
             }
         }
-        return ended;
     }
 
     /** Ends a component's reservation without waiting for a node report, if its pods were reported as scheduled. */
@@ -249,11 +258,11 @@ final class OpenReservations {
         }
     }
 
-    private boolean count(ComponentKey component, Stamp stamp) {
+    private void count(ComponentKey component, Stamp stamp) {
         counted.merge(component, stamp, (a, b) -> a.isBelow(b) ? b : a);
-        boolean returned = unbound.remove(component);
+        unbound.remove(component);
         givenUp.remove(component);
-        return end(component, reservations -> reservations.headMap(stamp, true)) || returned;
+        end(component, reservations -> reservations.headMap(stamp, true));
     }
 
     private boolean isCounted(ComponentKey component, Stamp stamp) {

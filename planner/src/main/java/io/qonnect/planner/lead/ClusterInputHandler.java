@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -217,9 +216,6 @@ final class ClusterInputHandler {
         ComponentReport before = copy == null ? null : clusters.reported(read.cluster(), copy.component());
         List<ExpiringClaim> expiringBefore = expiringIn(read.cluster());
         ClusterStore.Change change = clusters.report(read);
-        if (read.report().api() != null) {
-            applications.setPriorityClasses(PlanningQueue.medianPriorities(clusters.schedulingClasses()));
-        }
         Heartbeat heartbeat = read.report().heartbeat();
         if (change == ClusterStore.Change.Present) {
             applications.markDirtyOn(read.cluster());
@@ -327,10 +323,7 @@ final class ClusterInputHandler {
             applications.markWaitingDirty(cluster);
         }
         LivenessSignal signal = new LivenessSignal(
-                arrival.nanos(),
-                sign(read, heartbeat),
-                heartbeat.stopping() && heartbeat.apiServerReachable(),
-                TimeUnit.MILLISECONDS.toNanos(heartbeat.apiPatienceMillis()));
+                arrival.nanos(), sign(read, heartbeat), heartbeat.stopping() && heartbeat.apiServerReachable());
         heartbeatHistory.add(cluster, signal);
         if (heartbeat.apiServerReachable() && !clusters.ledger().isDown(cluster)) {
             clusters.markWorking(cluster, Objects.requireNonNullElse(read.appendedAt(), arrival.at()));
@@ -356,7 +349,7 @@ final class ClusterInputHandler {
         List<Event> events = List.of();
         switch (signal.sign()) {
             case Remembered -> liveness.markRemembered(cluster, signal.nanos());
-            case Unanswered -> liveness.markUnanswered(cluster, signal.nanos(), signal.apiPatience());
+            case Unanswered -> liveness.markUnanswered(cluster, signal.nanos());
             case Unready -> liveness.markUnready(cluster, signal.nanos());
             case Lives -> events = changes(at, liveness.recordHeartbeat(cluster, signal.nanos()));
         }

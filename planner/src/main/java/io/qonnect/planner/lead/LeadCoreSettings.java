@@ -52,8 +52,7 @@ public record LeadCoreSettings(
                         /* suspected= */ ofSeconds(3),
                         /* lost= */ ofSeconds(10),
                         /* returning= */ ofSeconds(10),
-                        MASS_FAILURE_SHARE,
-                        /* quiet= */ ofMinutes(5)),
+                        MASS_FAILURE_SHARE),
                 CopyLimits.of(
                         /* startDeadline= */ ofMinutes(10),
                         /* progressDeadline= */ ofMinutes(2),
@@ -78,8 +77,7 @@ public record LeadCoreSettings(
                         /* suspected= */ ofMillis(400),
                         /* lost= */ ofMillis(750),
                         /* returning= */ ofSeconds(1),
-                        MASS_FAILURE_SHARE,
-                        /* quiet= */ ofSeconds(1)),
+                        MASS_FAILURE_SHARE),
                 CopyLimits.of(
                         /* startDeadline= */ ofMinutes(1),
                         /* progressDeadline= */ ofSeconds(15),

@@ -34,9 +34,6 @@ public final class ClusterLivenessTracker {
      */
     private static final int QUIET_PERIOD_FACTOR = 32;
 
-    /** How long losses delay moves for a gain, as a multiple of {@link LivenessTimeouts#quietFor}: six hours by default. */
-    private static final int MEMORY_FACTOR = 72;
-
     private final LivenessTimeouts times;
     private final Map<String, ClusterLiveness> members = new TreeMap<>();
     private final DeadlineQueue<String> deadlines = new DeadlineQueue<>();
@@ -125,15 +122,11 @@ public final class ClusterLivenessTracker {
     }
 
     /**
-     * Records that a cluster's agent cannot reach its API server. The cluster gets no new copies, but its pods may serve on,
-     * so the timeout until Lost begins only when the patience is used up or the agent falls silent too.
+     * Records that a cluster's agent cannot reach its API server. The cluster times out as if no heartbeat had arrived,
+     * but the events name this cause.
      */
-    public void markUnanswered(String cluster, long nanos, long patience) {
+    public void markUnanswered(String cluster, long nanos) {
         markFailing(cluster, "the API server of " + cluster + " has not answered its agent", nanos);
-        ClusterLiveness member = member(cluster);
-        if (patience > 0 && nanos - member.lastHeartbeatAt < patience) {
-            member.excusedAt = nanos;
-        }
     }
 
     /**
@@ -157,7 +150,6 @@ public final class ClusterLivenessTracker {
         add(cluster, nanos);
         ClusterLiveness member = member(cluster);
         long silent = nanos - member.lastHeartbeatAt;
-        boolean excused = member.wasExcused();
         member.lastHeartbeatAt = nanos;
         List<LivenessChange> changes = new ArrayList<>();
         if (!member.hasSentHeartbeat) {
@@ -167,7 +159,7 @@ public final class ClusterLivenessTracker {
             member.losses = 0;
             member.enter(ClusterState.Alive, nanos);
             changes.add(new LivenessChange(Kind.Appeared, cluster, cluster + " is heard for the first time"));
-        } else if (member.state != ClusterState.Lost && !member.awaitsAgent && !excused) {
+        } else if (member.state != ClusterState.Lost && !member.awaitsAgent) {
             heartbeatDelays.recordGap(cluster, silent, nanos);
         }
         switch (member.state) {
@@ -230,13 +222,13 @@ public final class ClusterLivenessTracker {
     }
 
     private void advance(String cluster, ClusterLiveness member, long nanos, List<LivenessChange> changes) {
-        long silent = nanos - member.silentSince();
+        long silent = nanos - member.lastHeartbeatAt;
         boolean over = silent >= lostAfter(cluster, member, nanos)
                 && (member.state == ClusterState.Suspected || member.state == ClusterState.Returning);
-        if (over && !stop.forbidsLoss(changes, nanos - times.suspectedAfter())) {
+        if (over && !stop.forbidsLoss(changes)) {
             lose(cluster, member, nanos, changes);
         } else if (member.state == ClusterState.Returning
-                && nanos - member.lastHeartbeatAt < times.suspectedAfter()
+                && silent < times.suspectedAfter()
                 && nanos - member.since >= holdTime(member)) {
             changes.add(settle(cluster, member, nanos));
         }
@@ -244,7 +236,7 @@ public final class ClusterLivenessTracker {
         if (!waits) {
             long normal = deadline(member, nanos);
             boolean late = silent >= times.lostAfter() && !over;
-            deadlines.set(cluster, late ? member.silentSince() + lostAfter(cluster, member, nanos) : normal);
+            deadlines.set(cluster, late ? member.lastHeartbeatAt + lostAfter(cluster, member, nanos) : normal);
         }
     }
 
@@ -254,7 +246,7 @@ public final class ClusterLivenessTracker {
      */
     private long lostAfter(String cluster, ClusterLiveness member, long nanos) {
         long least = (member.awaitsAgent ? NEXT_AGENT_FACTOR : 1) * times.lostAfter();
-        return nanos - member.silentSince() < least
+        return nanos - member.lastHeartbeatAt < least
                 ? least
                 : heartbeatDelays.limitFor(cluster, member.unread(nanos), nanos);
     }
@@ -274,7 +266,7 @@ public final class ClusterLivenessTracker {
     }
 
     private void lose(String cluster, ClusterLiveness member, long nanos, List<LivenessChange> changes) {
-        member.lose(QUIET_PERIOD_FACTOR * times.returningFor(), MEMORY_FACTOR * times.quietFor(), nanos);
+        member.lose(QUIET_PERIOD_FACTOR * times.returningFor(), nanos);
         String why = member.hasSentHeartbeat
                 ? member.silence(cluster, nanos, times.suspectedAfter())
                 : cluster + " was never heard";
@@ -291,7 +283,7 @@ public final class ClusterLivenessTracker {
     }
 
     private void endMassFailure(List<LivenessChange> changes, long nanos) {
-        if (stop.endIfRecovered(nanos - times.suspectedAfter())) {
+        if (stop.endIfRecovered()) {
             changes.add(new LivenessChange(
                     Kind.MassFailureOver,
                     null,
@@ -315,7 +307,7 @@ public final class ClusterLivenessTracker {
                 "an operator resumed; " + stop.countSilent() + " clusters are still silent"));
         members.forEach((cluster, member) -> {
             boolean mayBeLost = member.state == ClusterState.Suspected || member.state == ClusterState.Returning;
-            if (mayBeLost && nanos - member.silentSince() >= times.lostAfter()) {
+            if (mayBeLost && nanos - member.lastHeartbeatAt >= times.lostAfter()) {
                 lose(cluster, member, nanos, changes);
                 deadlines.clear(cluster);
             }
@@ -347,14 +339,14 @@ public final class ClusterLivenessTracker {
     private long deadline(ClusterLiveness member, long nanos) {
         return switch (member.state) {
             case Alive -> member.lastHeartbeatAt + times.suspectedAfter();
-            case Suspected -> member.silentSince() + times.lostAfter();
+            case Suspected -> member.lastHeartbeatAt + times.lostAfter();
             case Returning -> {
                 // a Returning cluster becomes Alive at the end of its hold time only if its last heartbeat is recent;
                 // otherwise its next deadline is the timeout until Lost
                 long settles = Math.max(nanos + 1, member.since + holdTime(member));
                 yield settles - member.lastHeartbeatAt < times.suspectedAfter()
                         ? settles
-                        : member.silentSince() + times.lostAfter();
+                        : member.lastHeartbeatAt + times.lostAfter();
             }
             case Lost -> Long.MAX_VALUE;
         };
@@ -368,12 +360,6 @@ public final class ClusterLivenessTracker {
     public ClusterState state(String cluster) {
         ClusterLiveness member = members.get(cluster);
         return member == null ? ClusterState.Suspected : member.state;
-    }
-
-    /** Returns the time from which components may move to a cluster for a gain. Failovers need not wait for it. */
-    public long steadyFrom(String cluster) {
-        ClusterLiveness member = members.get(cluster);
-        return member == null ? Long.MIN_VALUE : member.steadyFrom(times.quietFor(), MAX_DOUBLINGS);
     }
 
     /** Returns when the cluster entered its current state; empty = unknown cluster. */

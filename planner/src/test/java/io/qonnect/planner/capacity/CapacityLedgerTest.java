@@ -2,23 +2,16 @@ package io.qonnect.planner.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.qonnect.demand.nodes.PodGroup;
-import io.qonnect.demand.nodes.PodNodeNeeds;
-import io.qonnect.demand.nodes.PodSet;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ElasticCapacity;
 import io.qonnect.kb.cluster.NodeAutoscalingLimits;
-import io.qonnect.kb.cluster.ResourceList;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
-import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.report.NodeReport;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +23,7 @@ class CapacityLedgerTest {
 
     private static final Stamp STAMP = new Stamp(5, 3);
 
-    private final CapacityLedger ledger = new CapacityLedger(component -> PodSet.NONE);
+    private final CapacityLedger ledger = new CapacityLedger();
 
     private boolean node(String name, long sequence, long allocatable, long requested) {
         return ledger.node("a", "i", sequence, node(name, true, true, allocatable, requested));
@@ -76,9 +69,10 @@ class CapacityLedgerTest {
         node("n1", 1, 1_000, 200);
         node("n2", 2, 2_000, 500);
         ledger.node("a", "i", 3, node("n3", true, false, 9_000, 0));
-        assertThat(ledger.freeFor("a", OTHER).sum()).isEqualTo(cpu(2_300));
+        assertThat(ledger.freeFor("a", OTHER))
+                .isEqualTo(new FreeCapacity(cpu(2_300), cpu(1_500), 2, ElasticCapacity.NONE));
         ledger.node("a", "i", 4, node("n2", false, false, 0, 0));
-        assertThat(ledger.freeFor("a", OTHER).sum()).isEqualTo(cpu(800));
+        assertThat(ledger.freeFor("a", OTHER)).isEqualTo(new FreeCapacity(cpu(800), cpu(800), 1, ElasticCapacity.NONE));
     }
 
     @Test
@@ -86,7 +80,8 @@ class CapacityLedgerTest {
         node("n1", 1, 1_000, 0);
         ledger.expect("a", FRONT, cpu(300));
         assertThat(free()).isEqualTo(700);
-        assertThat(ledger.freeFor("a", FRONT).sum()).isEqualTo(cpu(1_000));
+        assertThat(ledger.freeFor("a", FRONT))
+                .isEqualTo(new FreeCapacity(cpu(1_000), cpu(1_000), 1, ElasticCapacity.NONE));
         assertThat(ledger.cancelExpected("a", FRONT)).isTrue();
         assertThat(ledger.cancelExpected("a", FRONT)).isFalse();
         assertThat(free()).isEqualTo(1_000);
@@ -98,8 +93,8 @@ class CapacityLedgerTest {
         ledger.reserve("a", FRONT, STAMP, cpu(1_500));
         Resources pod = new Resources(0, 0, 0, 1);
         Resources busy = pod.plus(cpu(1));
-        assertThat(fit(1, pod).isPossible()).isTrue();
-        assertThat(fit(1, busy).isPossible()).isFalse();
+        assertThat(ledger.freeFor("a", OTHER).canFit(pod, pod)).isTrue();
+        assertThat(ledger.freeFor("a", OTHER).canFit(busy, busy)).isFalse();
     }
 
     @Test
@@ -157,12 +152,13 @@ class CapacityLedgerTest {
     }
 
     @Test
-    void spreadsAReservationThatNoNodeHolds() {
+    void chargesLargestNodeOnlyWithItsShare() {
         for (int i = 0; i < 4; i++) {
             node("n" + i, i + 1, 1_000, 0);
         }
         ledger.reserve("a", FRONT, STAMP, cpu(2_000));
-        assertThat(ledger.freeFor("a", OTHER).sum()).isEqualTo(cpu(2_000));
+        assertThat(ledger.freeFor("a", OTHER))
+                .isEqualTo(new FreeCapacity(cpu(2_000), cpu(500), 4, ElasticCapacity.NONE));
     }
 
     @Test
@@ -170,8 +166,8 @@ class CapacityLedgerTest {
         ledger.node("a", "i", 1, node("n1", new Resources(6_000, 0, 0, 0)));
         ledger.node("a", "i", 2, node("n2", new Resources(3_000, 0, 0, 80)));
         Resources pod = new Resources(1_000, 0, 0, 1);
-        assertThat(fit(2, pod).isPossible()).isTrue();
-        assertThat(fit(4, pod).shortage()).isEqualTo("1 node short of cpu, 1 node short of pod slots");
+        assertThat(ledger.freeFor("a", OTHER).canFit(pod.times(2), pod)).isTrue();
+        assertThat(ledger.freeFor("a", OTHER).largestNode()).isEqualTo(new Resources(6_000, 0, 0, 80));
     }
 
     @Test
@@ -179,15 +175,15 @@ class CapacityLedgerTest {
         for (int i = 0; i < 5; i++) {
             node("n" + i, i + 1, 4_000, 0);
         }
-        assertThat(takes(10, 1_000)).isTrue();
-        assertThat(takes(2, 5_000)).isFalse();
+        assertThat(ledger.freeFor("a", OTHER).canFit(cpu(10_000), cpu(1_000))).isTrue();
+        assertThat(ledger.freeFor("a", OTHER).canFit(cpu(10_000), cpu(5_000))).isFalse();
     }
 
     @Test
-    void hasNoRoomOnOvercommittedNodes() {
+    void limitsLargestNodeByResourceMissingEverywhere() {
         ledger.node("a", "i", 1, node("n1", new Resources(-300, 0, 0, 1)));
         ledger.node("a", "i", 2, node("n2", new Resources(-200, 0, 0, 1)));
-        assertThat(takes(1, 1)).isFalse();
+        assertThat(ledger.freeFor("a", OTHER).largestNode()).isEqualTo(new Resources(-200, 0, 0, 1));
     }
 
     @Test
@@ -232,8 +228,9 @@ class CapacityLedgerTest {
 
     @Test
     void hasNoCapacityWithoutNodeReports() {
-        assertThat(takes(1, 1)).isFalse();
-        assertThat(takes(0, 1)).isTrue();
+        assertThat(ledger.freeFor("x", OTHER).canFit(cpu(1), cpu(1))).isFalse();
+        assertThat(ledger.freeFor("x", OTHER).canFit(Resources.ZERO, Resources.ZERO))
+                .isTrue();
     }
 
     @Test
@@ -305,7 +302,7 @@ class CapacityLedgerTest {
         node("n1", 6, 1_000, 0);
         assertThat(free()).isEqualTo(700);
         shown(7, again, true);
-        node("n1", 8, 1_000, 300);
+        assertThat(node("n1", 8, 1_000, 300)).isFalse();
         assertThat(free()).isEqualTo(700);
     }
 
@@ -358,12 +355,7 @@ class CapacityLedgerTest {
     }
 
     private boolean takes(int pods, long cpuMillis) {
-        return fit(pods, cpu(cpuMillis)).isPossible();
-    }
-
-    private Fit fit(int pods, Resources each) {
-        return ledger.freeFor("a", OTHER)
-                .fit(new PodSet(List.of(new PodGroup(pods, ResourceList.of(each), PodNodeNeeds.NONE, "", ""))));
+        return ledger.freeFor("a", OTHER).canFit(cpu(pods * cpuMillis), cpu(cpuMillis));
     }
 
     /**
@@ -375,7 +367,7 @@ class CapacityLedgerTest {
         assertThat(ledger.applyRegistration("a", elastic("8", "4"))).isTrue();
         assertThat(takes(2, 4_000)).isTrue();
         assertThat(takes(1, 5_000)).as("larger than its largest node").isFalse();
-        assertThat(fit(1, cpu(1)).equals(Fit.NOW)).isFalse();
+        assertThat(ledger.freeFor("a", OTHER).canFitNow(cpu(1), cpu(1))).isFalse();
 
         ledger.reserve("a", FRONT, STAMP, cpu(5_000));
         assertThat(takes(3, 1_000)).isTrue();
@@ -399,9 +391,9 @@ class CapacityLedgerTest {
         node("n1", 3, 4_000, 3_000);
         assertThat(takes(5, 1_000)).isTrue();
         assertThat(takes(6, 1_000)).isFalse();
-        assertThat(fit(1, cpu(1_000)).equals(Fit.NOW)).isTrue();
+        assertThat(ledger.freeFor("a", OTHER).canFitNow(cpu(1_000), cpu(1_000))).isTrue();
 
-        assertThat(ledger.applyRegistration("a", elastic("4", "4"))).isTrue();
+        assertThat(ledger.applyRegistration("a", elastic("4", "4"))).isFalse();
         assertThat(takes(1, 1_000)).isTrue();
         assertThat(takes(2, 1_000)).isFalse();
     }
@@ -428,14 +420,5 @@ class CapacityLedgerTest {
                         .podsScheduled(true)
                         .build());
         assertThat(ledger.isDown("a")).isFalse();
-    }
-
-    @Test
-    void countsNoNodeWhoseReportLacksItsAmounts() throws UnreadableRecordException {
-        ObjectNode invalid = Json.mapper().valueToTree(node("n1", cpu(1_000)));
-
-        ledger.node("a", "i", 1, Json.read(Json.bytes(invalid.without("requested")), NodeReport.class));
-
-        assertThat(free()).isZero();
     }
 }

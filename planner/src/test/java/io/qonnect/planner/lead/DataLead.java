@@ -72,8 +72,7 @@ final class DataLead {
                 Map.of("v1", List.of("PersistentVolumeClaim", "Secret"), "apps/v1", List.of("Deployment")),
                 null,
                 null,
-                support,
-                null);
+                support);
         lead.report(
                 cluster,
                 Report.of(

@@ -305,7 +305,7 @@ public final class LeadFixture {
                         .build());
     }
 
-    void node(String cluster, NodeReport node) {
+    private void node(String cluster, NodeReport node) {
         report(cluster, Report.of(incarnation(cluster), next(cluster), node));
     }
 
@@ -334,8 +334,7 @@ public final class LeadFixture {
                                 true,
                                 null,
                                 null,
-                                agentKeys.get(cluster),
-                                0)));
+                                agentKeys.get(cluster))));
     }
 
     /** Reports that a cluster routes the calls for a component to another cluster. */

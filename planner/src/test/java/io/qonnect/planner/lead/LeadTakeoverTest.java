@@ -2,7 +2,6 @@ package io.qonnect.planner.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.demand.nodes.PodSet;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
@@ -427,16 +426,15 @@ class LeadTakeoverTest {
         ApplicationStore applications = new ApplicationStore();
         applications.state(LeadFixture.APP, 0);
         ClusterStore clusters = new ClusterStore(
-                new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5, 0), cluster -> false),
+                new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5), cluster -> false),
                 5,
-                new SiblingGate(Duration.ZERO),
-                component -> PodSet.NONE);
+                new SiblingGate(Duration.ZERO));
         PlanningLoop decider =
                 new PlanningLoop(lead.settings, clusters, applications, new DecisionEventFactory("lead-1"));
 
         decider.restart(7);
 
-        assertThat(applications.queue().size()).isZero();
+        assertThat(applications.dirty()).isZero();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.qonnect.planner.lead;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.demand.nodes.PodSet;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -40,10 +39,9 @@ class MoveLimiterTest {
     private static final MoveQueueKey OFFER = new MoveQueueKey(MoveReason.Offer, "b");
 
     private final ClusterStore clusters = new ClusterStore(
-            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5, 0), cluster -> false),
+            new ClusterLivenessTracker(new LivenessTimeouts(1, 2, 3, 0.5), cluster -> false),
             2,
-            new SiblingGate(Duration.ZERO),
-            component -> PodSet.NONE);
+            new SiblingGate(Duration.ZERO));
     private final MoveLimiter limiter = clusters.moveLimiter();
     private long sequence;
 

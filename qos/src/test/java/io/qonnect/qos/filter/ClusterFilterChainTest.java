@@ -226,12 +226,7 @@ class ClusterFilterChainTest {
     @Test
     void wantsRoomForOnePodOnTheLargestNode() {
         Capacity split = new Capacity(
-                2,
-                new Resources(6000, 8L << 30, 0, 110),
-                Resources.ZERO,
-                new Resources(3000, 4L << 30, 0, 55),
-                null,
-                false);
+                2, new Resources(6000, 8L << 30, 0, 110), Resources.ZERO, new Resources(3000, 4L << 30, 0, 55), null);
         assertNo(
                 with(List.of(Tier.fog), 1, new Resources(1000, 5L << 30, 0, 1)),
                 ENERGY,
@@ -242,8 +237,8 @@ class ClusterFilterChainTest {
 
     @Test
     void thePodsOfOneReplicaMayBeOnSeveralNodes() {
-        Capacity five = new Capacity(
-                5, new Resources(20_000, 0, 0, 50), Resources.ZERO, new Resources(4000, 0, 0, 10), null, false);
+        Capacity five =
+                new Capacity(5, new Resources(20_000, 0, 0, 50), Resources.ZERO, new Resources(4000, 0, 0, 10), null);
         ClusterProfile cluster = ProfileEdit.capacity(FOG, five);
         assertThat(check(job(new Resources(1000, 0, 0, 1)), ENERGY, cluster, false))
                 .isEqualTo(Feasibility.FEASIBLE);
@@ -292,8 +287,7 @@ class ClusterFilterChainTest {
                 new Resources(1000, 1L << 30, 0, 10),
                 new Resources(2000, 0, 0, 1),
                 new Resources(-1000, 1L << 30, 0, 9),
-                null,
-                false);
+                null);
         ClusterProfile cluster = ProfileEdit.capacity(FOG, overcommitted);
         assertThat(check(with(List.of(Tier.fog), 1, new Resources(0, 1L << 20, 0, 1)), ENERGY, cluster, false))
                 .isEqualTo(Feasibility.FEASIBLE);
@@ -347,8 +341,7 @@ class ClusterFilterChainTest {
                 new Resources(1_000, 64L << 30, 0, 10),
                 Resources.ZERO,
                 new Resources(1_000, 64L << 30, 0, 10),
-                new ElasticCapacity(64_000, 64L << 30, 8_000, 4L << 30),
-                false);
+                new ElasticCapacity(64_000, 64L << 30, 8_000, 4L << 30));
         ClusterProfile cluster = ProfileEdit.capacity(FOG, much);
         Resources both = new Resources(2_000, 8L << 30, 0, 1);
         assertThat(check(with(List.of(Tier.fog), 1, both), ENERGY, cluster, false))
@@ -358,7 +351,7 @@ class ClusterFilterChainTest {
 
     private static Capacity elastic(int nodes, long freeCpuOfEach, ElasticCapacity growth) {
         Resources free = new Resources(freeCpuOfEach, 0, 0, nodes == 0 ? 0 : 10);
-        return new Capacity(nodes, free.times(nodes), Resources.ZERO, free, growth, false);
+        return new Capacity(nodes, free.times(nodes), Resources.ZERO, free, growth);
     }
 
     private static ComponentSpec pods(int replicas, long cpuMillis) {
@@ -381,7 +374,7 @@ class ClusterFilterChainTest {
     }
 
     private static Feasibility check(ComponentSpec component, QosSpec qos, ClusterProfile cluster, boolean present) {
-        return ClusterFilterChain.check(FilterInput.of(component, qos, cluster, present))
+        return ClusterFilterChain.check(new FilterInput(component, qos, cluster, present))
                 .feasibility();
     }
 

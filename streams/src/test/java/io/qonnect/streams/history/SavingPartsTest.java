@@ -91,8 +91,7 @@ class SavingPartsTest extends UsageEstimatorFixture {
                     fixed.allocatable(),
                     fixed.requested(),
                     fixed.largestNodeFree(),
-                    ElasticCapacity.NONE,
-                    false));
+                    ElasticCapacity.NONE));
         });
         pass(60);
         assertThat(savedBy(SavingPart.attributed).grams()).isZero();

@@ -2,7 +2,6 @@ package io.qonnect.agent.kubernetes.views;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.observe.HealthIssue;
-import io.qonnect.kb.report.ComponentReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -103,13 +102,10 @@ final class PodIssueDetector {
         for (JsonNode condition : pod.path("status").path("conditions")) {
             if (condition.path("type").asText().equals("PodScheduled")
                     && condition.path("status").asText().equals("False")) {
-                // the scheduler nominates a node while it waits for preempted pods to end
-                return new HealthIssue(
-                        condition.path("reason").asText(ComponentReport.UNSCHEDULABLE),
+                return HealthIssue.temporary(
+                        condition.path("reason").asText("Unschedulable"),
                         "pod " + pod.path("metadata").path("name").asText() + " waits for a node: "
-                                + condition.path("message").asText(),
-                        false,
-                        !pod.at("/status/nominatedNodeName").asText().isEmpty());
+                                + condition.path("message").asText());
             }
         }
         return null;

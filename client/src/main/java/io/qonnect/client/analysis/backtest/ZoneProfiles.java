@@ -31,7 +31,7 @@ final class ZoneProfiles {
                 .tier(Tier.cloud)
                 .ready(true)
                 .facts(facts)
-                .capacity(new Capacity(1, NODE, Resources.ZERO, NODE, null, false))
+                .capacity(new Capacity(1, NODE, Resources.ZERO, NODE, null))
                 .incarnation("")
                 .sequence(0)
                 .build();

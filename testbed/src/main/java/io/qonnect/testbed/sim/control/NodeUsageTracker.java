@@ -46,10 +46,7 @@ final class NodeUsageTracker {
         if (pod == null || node.isEmpty() || ObjectClient.isFinished(pod)) {
             return;
         }
-        add(usedByNode.computeIfAbsent(node, n -> new long[GPUS + 1]), pod, sign);
-    }
-
-    private static void add(long[] used, StoredObject pod, int sign) {
+        long[] used = usedByNode.computeIfAbsent(node, n -> new long[GPUS + 1]);
         long[] requested = inOrder(PodRequestCalculator.ofSpec(pod.object().path("spec")));
         for (int i = 0; i < RESOURCES.length; i++) {
             used[i] += sign * requested[i];
@@ -58,12 +55,11 @@ final class NodeUsageTracker {
         used[GPUS] += sign * gpus(pod.object().path("spec"));
     }
 
-    /** Returns the resources that a node lacks for a pod once the {@code leaving} pods are gone; empty = the pod fits. */
-    List<String> lacks(StoredObject node, JsonNode podSpec, List<StoredObject> leaving) {
+    /** Returns the resources that a node lacks for a pod; empty = the pod fits. */
+    List<String> lacks(StoredObject node, JsonNode podSpec) {
         JsonNode allocatable = node.object().at("/status/allocatable");
         long[] used = store.transaction(
                 () -> usedByNode.getOrDefault(node.name(), new long[GPUS + 1]).clone());
-        leaving.forEach(pod -> add(used, pod, -1));
         long[] wanted = inOrder(PodRequestCalculator.ofSpec(podSpec));
         long[] offered = inOrder(PodRequestCalculator.amounts(allocatable));
         List<String> lacking = new ArrayList<>();

@@ -82,8 +82,7 @@ public final class ModelledControlPlane {
                         tick.multipliedBy(2),
                         tick.multipliedBy(3),
                         tick,
-                        LEAD.liveness().massShare(),
-                        Duration.ZERO),
+                        LEAD.liveness().massShare()),
                 tick.multipliedBy(3),
                 state,
                 listener);

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -165,12 +166,7 @@ final class DryRunScoringState {
 
     private boolean isFeasible(ComponentSpec component, ClusterProfile cluster) {
         boolean here = core.clusters(key.component(component.name())).contains(cluster.cluster());
-        return ClusterFilterChain.check(new FilterInput(
-                        component,
-                        spec.qos(),
-                        cluster,
-                        here,
-                        core.demand(key.component(component.name())).needs()))
+        return ClusterFilterChain.check(new FilterInput(component, spec.qos(), cluster, here))
                 .feasibility()
                 .equals(Feasibility.FEASIBLE);
     }
@@ -209,6 +205,7 @@ final class DryRunScoringState {
         if (here == null || !isFeasible(component, here)) {
             return true;
         }
+        MaxResourceRequest need = Objects.requireNonNull(needs.get(component.name()));
         return offers
                 .computeIfAbsent(
                         component.name(),
@@ -216,7 +213,7 @@ final class DryRunScoringState {
                                 spec, component, core.demand(key.component(name)), here.cluster()))
                 .stream()
                 .flatMap(cluster -> core.profileOf(cluster).stream())
-                .anyMatch(cluster -> isFeasible(component, cluster));
+                .anyMatch(cluster -> need.fitsIn(cluster.capacity()) && isFeasible(component, cluster));
     }
 
     boolean isDueOnlyForCapacity() {

@@ -225,7 +225,7 @@ final class JointClusterChooser {
         CurrentPlacement place =
                 new CurrentPlacement(target, component.totalRequest(), component.replicas(), false, false, null);
         return new JointPlacementComponent(
-                component, none, Set.of(), place, MovePolicy.None, hasCurrentReports(target), null, false);
+                component, none, Set.of(), place, MovePolicy.None, hasCurrentReports(target), null);
     }
 
     private JointPlacementComponent member(ComponentToPlace open, boolean offers) {
@@ -239,8 +239,7 @@ final class JointClusterChooser {
                     null,
                     MovePolicy.ForScore,
                     true,
-                    null,
-                    chooser.isAwaited(open.slot()));
+                    null);
         }
         CurrentPlacement at = chooser.placementOf(component, present, true, null);
         LeaveReason leave =
@@ -257,8 +256,7 @@ final class JointClusterChooser {
                 place,
                 movePolicy,
                 hasCurrentReports(present.cluster),
-                workedBefore,
-                place.isBroken());
+                workedBefore);
     }
 
     /** Whether a moved component may still be too small. Its traffic would then seem to outweigh its pods, and move it back. */
