@@ -6,9 +6,6 @@
   <name>QONNECT integration tests</name>
   <properties>
     <jvms>2</jvms>
-    <!-- ReleasedTopicsIT takes as long as all tests beside it, so it starts early. Tests on the shared federation must stay
-         alphabetical, because InboxIT leaves unreadable records that a backup refuses. -->
-    <concurrent.order>reversealphabetical</concurrent.order>
     <skip.quick>false</skip.quick>
     <skip.integration>true</skip.integration>
     <!-- Tests that send at a fixed rate or run many clusters. A second test beside one of them overloads a small machine. -->
@@ -83,7 +80,6 @@
             <configuration><skip>${skip.quick}</skip><includes><include>**/WholePathIT.java</include></includes></configuration></execution>
           <execution><id>default</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration><skip>${skip.integration}</skip><forkCount>${jvms}</forkCount>
-              <runOrder>${concurrent.order}</runOrder>
               <excludes><exclude>**/lead/*IT.java</exclude><exclude>**/SimApiServerIT.java</exclude><exclude>**/WholePathIT.java</exclude>
                 <exclude>**/federation/*IT.java</exclude><exclude>${heavy.tests}</exclude></excludes></configuration></execution>
           <execution><id>lead</id><goals><goal>integration-test</goal><goal>verify</goal></goals>
@@ -112,7 +108,7 @@
     </profile>
     <!-- -Dit.test applies to every execution regardless of its includes, so only one may run tests. -->
     <profile><id>named</id><activation><property><name>it.test</name></property></activation>
-      <properties><jvms>1</jvms><concurrent.order>alphabetical</concurrent.order><skip.quick>true</skip.quick><skip.integration>false</skip.integration></properties>
+      <properties><jvms>1</jvms><skip.quick>true</skip.quick><skip.integration>false</skip.integration></properties>
       <build><plugins><plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <executions><execution><id>lead</id><phase>none</phase></execution><execution><id>federation</id><phase>none</phase></execution><execution><id>heavy</id><phase>none</phase></execution></executions></plugin></plugins></build>
     </profile>
