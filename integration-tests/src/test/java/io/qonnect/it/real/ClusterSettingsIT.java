@@ -62,12 +62,14 @@ class ClusterSettingsIT {
                 users.awaitNoFailures(RealFederation.PATIENCE);
                 users.takeSummary();
 
+                int earlierLosses = losses(real).size();
+                System.out.println("[silent] losses at the start: " + losses(real));
                 real.federation().member(FOG).pauseApi();
                 Awaitility.await()
                         .during(Duration.ofMinutes(3))
                         .atMost(Duration.ofMinutes(4))
                         .pollInterval(Duration.ofSeconds(10))
-                        .until(() -> !real.run("events").contains("ClusterLost"));
+                        .untilAsserted(() -> assertThat(losses(real)).hasSize(earlierLosses));
                 real.federation().member(FOG).resumeApi();
                 real.awaitClusters();
 
@@ -78,6 +80,14 @@ class ClusterSettingsIT {
                 assertThat(Operator.pods(real.federation(), "bookinfo")).isEqualTo(pods);
             }
         }
+    }
+
+    /** Returns the events of lost clusters. A cluster whose first agent starts slowly counts as lost, too. */
+    private static List<String> losses(RealFederation real) {
+        return real.run("events")
+                .lines()
+                .filter(line -> line.contains("ClusterLost"))
+                .toList();
     }
 
     /** Gives a cluster's agent a variable, and waits until the old agent is gone. */

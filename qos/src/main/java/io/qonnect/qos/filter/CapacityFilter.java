@@ -19,13 +19,18 @@ import org.jspecify.annotations.Nullable;
 final class CapacityFilter implements ClusterFilter {
     @Override
     public Feasibility check(FilterInput c) {
-        ComponentSpec component = c.component();
-        if (c.present()
-                || c.needs().namesClass()
+        Feasibility byTotals = c.present() ? Feasibility.FEASIBLE : checkTotals(c);
+        return byTotals instanceof Feasibility.Infeasible && mayHaveUncountedRoom(c) ? Feasibility.FEASIBLE : byTotals;
+    }
+
+    private static boolean mayHaveUncountedRoom(FilterInput c) {
+        return c.needs().namesClass()
                 || c.cluster().capacity().lowPriorityPods()
-                || c.needs().mayUseSpecialPool(c.cluster().pools())) {
-            return Feasibility.FEASIBLE;
-        }
+                || c.needs().mayUseSpecialPool(c.cluster().pools());
+    }
+
+    private static Feasibility checkTotals(FilterInput c) {
+        ComponentSpec component = c.component();
         Capacity capacity = c.cluster().capacity();
         String lacking = shortage(component.totalRequest(), capacity.freeWhenGrown());
         if (lacking != null) {
