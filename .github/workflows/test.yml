@@ -63,7 +63,7 @@ jobs:
             ~/.cache/qonnect/tools
             ~/.cache/qonnect/released
             ~/.cache/qonnect/istio
-          key: ${{ matrix.part }}-${{ hashFiles('testbed/src/**/go.sum', 'cli/src/test/released/**', '.ci/istiod') }}
+          key: ${{ matrix.part }}-${{ hashFiles('testbed/src/**/go.sum', 'cli/src/test/released/**', 'testbed/src/**/IstioBinaries.java') }}
       - run: .ci/run --part ${{ matrix.part }}
       - uses: actions/upload-artifact@v4.6.2
         if: failure()

@@ -9,6 +9,10 @@ rules:
   resources: ["endpointslices"]
   verbs: ["list", "watch"]
 # Objects of the driver.
+- apiGroups: ["discovery.k8s.io"]
+  resources: ["endpointslices"]
+  verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# Objects of the driver.
 - apiGroups: ["networking.istio.io"]
   resources: ["workloadentries"]
   verbs: ["get", "create", "patch", "delete", "list", "watch"]
@@ -20,14 +24,26 @@ rules:
 - apiGroups: ["gateway.networking.k8s.io"]
   resources: ["gateways"]
   verbs: ["get", "create", "patch", "delete", "list", "watch"]
-# The entry of an application for its users, which moves with its component.
+# The entries, routes and policies of applications.
 - apiGroups: ["gateway.networking.k8s.io"]
-  resources: ["gateways", "httproutes"]
+  resources: ["gateways", "grpcroutes", "httproutes", "tcproutes", "tlsroutes"]
   verbs: ["get", "create", "patch", "delete", "list", "watch"]
-# The entry of an application for its users, which moves with its component.
+# The entries, routes and policies of applications.
 - apiGroups: ["networking.istio.io"]
-  resources: ["gateways", "virtualservices"]
+  resources: ["gateways", "proxyconfigs", "serviceentries", "sidecars", "virtualservices"]
   verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# The entries, routes and policies of applications.
+- apiGroups: ["security.istio.io"]
+  resources: ["authorizationpolicies", "peerauthentications", "requestauthentications"]
+  verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# The entries, routes and policies of applications.
+- apiGroups: ["telemetry.istio.io"]
+  resources: ["telemetries"]
+  verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# To change the labels by which a namespace asks for Istio's proxy.
+- apiGroups: [""]
+  resources: ["namespaces"]
+  verbs: ["patch"]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -98,6 +98,26 @@ rules:
 - apiGroups: ["rbac.authorization.k8s.io"]
   resources: ["rolebindings", "roles"]
   verbs: ["get", "create", "patch", "delete", "list", "watch"]
+# To remove what an earlier connectivity driver wrote.
+- apiGroups: ["discovery.k8s.io"]
+  resources: ["endpointslices"]
+  verbs: ["get", "delete"]
+# To remove what an earlier connectivity driver wrote.
+- apiGroups: ["gateway.networking.k8s.io"]
+  resources: ["httproutes", "grpcroutes", "gateways"]
+  verbs: ["get", "delete"]
+# To remove what an earlier connectivity driver wrote.
+- apiGroups: ["multicluster.x-k8s.io"]
+  resources: ["serviceexports"]
+  verbs: ["get", "delete"]
+# To remove what an earlier connectivity driver wrote.
+- apiGroups: ["net.gke.io"]
+  resources: ["serviceexports"]
+  verbs: ["get", "delete"]
+# To remove what an earlier connectivity driver wrote.
+- apiGroups: ["networking.istio.io"]
+  resources: ["workloadentries", "destinationrules", "virtualservices"]
+  verbs: ["get", "delete"]
 # For Roles of applications, such as for leader election: an agent gives only what it has.
 - apiGroups: ["coordination.k8s.io"]
   resources: ["leases"]

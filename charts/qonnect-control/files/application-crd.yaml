@@ -416,6 +416,17 @@ spec:
                   to the same data in every cluster. Disposable: the data may be lost.'
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              namespaceLabels:
+                description: Labels that the namespace gets in every cluster, by which Istio gives pods its proxy.
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+                properties:
+                  istio-injection:
+                    description: Whether the default revision injects its proxy. One of enabled, disabled.
+                    type: string
+                  istio.io/rev:
+                    description: The revision or tag that injects its proxy.
+                    type: string
               deletionPolicy:
                 description: 'What deleting the Application resource in a hub does: Delete deletes the application, Orphan
                   leaves it running without an owner. One of Delete, Orphan.'

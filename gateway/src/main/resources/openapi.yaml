@@ -2147,7 +2147,7 @@ components:
       type: object
       required: [kind, component, object, message]
       properties:
-        kind: {type: string, description: "`UnlistedClaim`, `ClaimElsewhere`, `PolicyElsewhere`, `UndeclaredCopy`, `UndeclaredLabel`, `DataCannotMove` or `ForeignClaimUser`. Later releases may add kinds"}
+        kind: {type: string, description: "`UnlistedClaim`, `ClaimElsewhere`, `PolicyElsewhere`, `ProxyMissing`, `StaleEndpoints`, `UndeclaredCopy`, `UndeclaredLabel`, `DataCannotMove` or `ForeignClaimUser`. Later releases may add kinds"}
         component: {type: string}
         object: {type: string, description: "such as `NetworkPolicy/deny-all`"}
         message: {type: string}

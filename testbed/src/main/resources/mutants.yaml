@@ -559,8 +559,8 @@
   seed: 2
   patches:
     - source: io/qonnect/planner/copies/draft/ObjectOwnershipTracker.java
-      find: 'ids.addAll(component.shared());'
-      put: ''
+      find: 'ObjectIds.recordedFor(component)'
+      put: 'ObjectIds.listedBy(component)'
 
 # Components in several clusters
 

@@ -13,7 +13,8 @@
       clusterAffinity: {clusterNames: [paris, oslo], labelSelector: {matchLabels: {country: eu}}, exclude: [rome]}
     startDeadline: 7m
     adopt: true
-    deletionPolicy: Orphan
+    namespaceLabels: {istio-injection: enabled, istio.io/rev: stable}
+  deletionPolicy: Orphan
     qos:
       weights: {energy: 3, cost: 1, performance: 0.7, carbon: 2, latency: 5, site.uptime: 11}
       algorithm: TOPSIS

@@ -396,7 +396,8 @@ final class Agent implements AutoCloseable {
                 ProductVersion.CURRENT,
                 answers ? null : lastAnswered,
                 opener.publicKey(),
-                settings.apiPatience().toMillis());
+                settings.apiPatience().toMillis(),
+                true);
     }
 
     @Override

@@ -50,6 +50,11 @@ public final class ApplicationExporter {
             writeComponent(at, c);
             EntryFieldWriter.write(at, spec, c);
         });
+        spec.components()
+                .forEach(component -> component
+                        .namespaceLabels()
+                        .forEach((name, value) ->
+                                body.withObjectProperty("namespaceLabels").put(name, value)));
         if (!spec.claims().isEmpty()) {
             ObjectNode claims = body.putObject("claims");
             spec.claims().forEach((name, policy) -> claims.put(name, policy.name()));

@@ -224,6 +224,7 @@ public final class ApplicationReader {
                         "placement",
                         "startDeadline",
                         "adopt",
+                        "namespaceLabels",
                         "claims",
                         "qos",
                         "failover",
@@ -243,8 +244,14 @@ public final class ApplicationReader {
         boolean adopt = ComponentReader.adopt(at, checks).orElse(false);
         FailoverSettingsReader failover = new FailoverSettingsReader(checks, at.field("failover"));
         Fencing fencing = failover.fencing(drafts);
-        List<ComponentSpec> components =
-                components(drafts, key, placement.orElse(ClusterAffinity.ANY), startDeadline, adopt, fencing);
+        List<ComponentSpec> components = components(
+                drafts,
+                key,
+                placement.orElse(ClusterAffinity.ANY),
+                startDeadline,
+                adopt,
+                fencing,
+                NamespaceLabelReader.read(at, checks));
         QosSpec qos = at.field("qos").map(q -> new QosReader(checks).read(q)).orElse(QosReader.DEFAULT);
         Optional<LocatedValue> rescheduling = at.field("rescheduling").filter(checks::isObject);
         rescheduling.ifPresent(
@@ -299,7 +306,8 @@ public final class ApplicationReader {
             ClusterAffinity placement,
             @Nullable Integer startDeadline,
             boolean adopt,
-            Fencing fencing) {
+            Fencing fencing,
+            Map<String, String> namespaceLabels) {
         ConnectivityReader connectivity = new ConnectivityReader(checks, drafts);
         List<ComponentSpec> components = new ArrayList<>();
         for (UnresolvedComponent draft : drafts) {
@@ -317,6 +325,7 @@ public final class ApplicationReader {
                     .manifests(manifests(draft, key))
                     .startDeadlineSeconds(draft.startDeadline().orElse(startDeadline))
                     .adopt(draft.adopt().orElse(adopt))
+                    .namespaceLabels(namespaceLabels)
                     .ignoreDifferences(new IgnoredFieldsReader(checks, draft, fencing == Fencing.Strict).read())
                     .serviceLevel(draft.serviceLevel().orElse(null))
                     .spread(draft.spread().orElse(null))
@@ -391,7 +400,7 @@ public final class ApplicationReader {
                             ErrorCodes.DUPLICATE_OBJECT,
                             "is " + object.id() + ", as is " + first.path() + " on line " + first.line(),
                             "each object may be given once in an application, or once in each of several tiers",
-                            ObjectIds.isShareable(ObjectIds.of(object.object()))
+                            ObjectIds.mayBeShared(ObjectIds.of(object.object()))
                                     ? "List it once: it goes wherever a component that uses it runs"
                                     : "Remove or rename one of the two"));
         }

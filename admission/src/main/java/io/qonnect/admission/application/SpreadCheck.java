@@ -8,7 +8,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
 import io.qonnect.kb.application.manifest.ManifestKind;
@@ -191,7 +191,7 @@ final class SpreadCheck {
                 .flatMap(draft -> draft.manifests().stream())
                 .filter(object -> object.kind() == ManifestKind.HorizontalPodAutoscaler
                         || object.kindName().equals("ScaledObject.keda.sh"))
-                .anyMatch(autoscaler -> PodPolicyMatcher.appliesTo(autoscaler.object(), workload));
+                .anyMatch(autoscaler -> ObjectScope.appliesTo(autoscaler.object(), workload));
     }
 
     private void checkCalls(UnresolvedComponent draft, ComponentSpec caller) {

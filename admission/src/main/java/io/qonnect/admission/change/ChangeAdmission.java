@@ -263,6 +263,7 @@ public final class ChangeAdmission {
         }
         return stored.hash().equals(next.hash())
                 && before.hasSameMetadata(after)
+                && !(before.leavesMeshObjects() && !after.leavesMeshObjects())
                 && Objects.equals(stored.owner(), next.owner())
                 && OwnerRelease.isReleased(stored) == OwnerRelease.isReleased(next)
                 && (before.followsUse()

@@ -14,7 +14,7 @@ import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.application.EntrySpec;
 import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.application.manifest.ManifestKind;
@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,10 +100,11 @@ final class RemainingSpecBuilder {
                 .filter(component -> !remaining(component).isEmpty())
                 .map(this::reduce)
                 .toList());
-        if (!before.followsUse()) {
+        if (!before.followsUse() || before.leavesMeshObjects()) {
+            Predicate<String> staysBehind = before.followsUse() ? ObjectScope::isOfMesh : ObjectScope::isPolicy;
             rest = rest.stream()
                     .map(component -> component.withShared(component.shared().stream()
-                            .filter(id -> !PodPolicyMatcher.isPolicy(id))
+                            .filter(staysBehind.negate())
                             .toList()))
                     .toList();
         }

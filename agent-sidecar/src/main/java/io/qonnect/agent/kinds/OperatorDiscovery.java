@@ -48,6 +48,9 @@ public final class OperatorDiscovery {
                             .anyMatch(KubeObjects::hasReadyPod)) {
                 operators.add(ServedApi.KEDA);
             }
+            if (hasStrictMesh(served)) {
+                operators.add(ServedApi.STRICT_MESH);
+            }
             return new ServedApi(served.version(), served.kinds(), operators, kamelets, null, null);
         } catch (ApiFailure failure) {
             if (!failure.lacksPermission()) {
@@ -55,5 +58,15 @@ public final class OperatorDiscovery {
             }
             return served;
         }
+    }
+
+    private boolean hasStrictMesh(ServedApi served) throws ApiFailure {
+        String version = "security.istio.io/v1beta1";
+        String kind = "PeerAuthentication";
+        return served.serves(version, kind)
+                && api.list(version, kind, "istio-system", "").stream()
+                        .anyMatch(policy ->
+                                policy.at("/spec/selector/matchLabels").isEmpty()
+                                        && policy.at("/spec/mtls/mode").asText().equals("STRICT"));
     }
 }

@@ -257,10 +257,20 @@ public final class KubeMemberClusterApi implements MemberClusterApi {
     }
 
     @Override
-    public boolean createNamespace(String name) throws ApiFailure {
+    public void patchNamespace(String name, ObjectNode metadata) throws ApiFailure {
+        http.send(
+                "PATCH",
+                NAMESPACES + name,
+                Json.mapper().createObjectNode().set("metadata", metadata),
+                "application/merge-patch+json");
+    }
+
+    @Override
+    public boolean createNamespace(String name, ObjectNode metadata) throws ApiFailure {
         ObjectNode namespace = Json.mapper().createObjectNode();
         namespace.put("apiVersion", "v1").put("kind", "Namespace");
-        ObjectNode labels = namespace.putObject("metadata").put("name", name).putObject("labels");
+        namespace.set("metadata", metadata.deepCopy().put("name", name));
+        ObjectNode labels = namespace.withObject("/metadata/labels");
         OwnershipLabeler.NAMESPACE_LABELS.forEach(labels::put);
         try {
             writes.send("POST", "/api/v1/namespaces", namespace, JSON, new QueryParameter("fieldManager", MANAGER));

@@ -69,6 +69,9 @@ public final class ClusterLinkController {
         /** The routes of the last cross-cluster links that were applied completely; null = no attempt has ended yet. */
         private @Nullable List<ServiceRoute> routes;
 
+        /** The {@link Links#meshExports} of the last links that were applied completely. */
+        private Map<String, Boolean> meshExports = Map.of();
+
         private @Nullable String problem;
         private @Nullable LinkReport reported;
         private int working;
@@ -229,6 +232,7 @@ public final class ClusterLinkController {
         }
         if (failure == null) {
             state.routes = links.routes();
+            state.meshExports = links.meshExports();
             state.problem = null;
             state.failures = 0;
         } else {
@@ -294,8 +298,12 @@ public final class ClusterLinkController {
             reports.forgetLinks(application);
             return;
         }
-        LinkReport report = new LinkReport(
-                application, state.routes, exports == null ? Map.of() : exports.apply(application), state.problem);
+        Map<String, ServiceEndpoints> endpoints =
+                new TreeMap<>(exports == null ? Map.of() : exports.apply(application));
+        state.newest.meshExports().keySet().stream()
+                .filter(service -> state.meshExports.getOrDefault(service, true))
+                .forEach(service -> endpoints.computeIfPresent(service, (name, known) -> known.onStandby()));
+        LinkReport report = new LinkReport(application, state.routes, endpoints, state.problem);
         if (!report.equals(state.reported)) {
             state.reported = report;
             reports.links(report);

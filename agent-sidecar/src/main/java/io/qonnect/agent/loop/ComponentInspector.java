@@ -20,8 +20,10 @@ import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyDetails;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,7 @@ final class ComponentInspector {
                         cronJob -> command != null && CronJobSuspension.isEnforced(command, cronJob)))
                 .withClaims(List.copyOf(entry.details().operatorClaims().keySet()))
                 .withBoundClaims(entry.details().claimIdentities())
+                .withProxies(proxies(key, entry))
                 .withProviders(entry.details().providers())
                 .withPaused(entry.details().paused())
                 .withNotes(notes.filter(
@@ -100,6 +103,14 @@ final class ComponentInspector {
         }
         return new CopyDetailsFinder(loop.observed(), redactor)
                 .find(podOwners(key, entry), entry.objects(), entry.action() == Command.Action.Stop);
+    }
+
+    private Map<String, Boolean> proxies(ComponentKey key, InventoryEntry entry) {
+        return podOwners(key, entry).stream()
+                .flatMap(owner -> loop.observed().podsOf(owner).stream())
+                .filter(pod ->
+                        pod.live() && pod.ready() && !pod.workload().kind().equals("Job"))
+                .collect(Collectors.toMap(pod -> pod.workload().id(), PodView::proxied, Boolean::logicalAnd));
     }
 
     private static List<ObjectOwner> podOwners(ComponentKey key, InventoryEntry entry) {

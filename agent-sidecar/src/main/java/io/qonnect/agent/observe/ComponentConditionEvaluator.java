@@ -86,7 +86,7 @@ public final class ComponentConditionEvaluator {
         boolean failed = verdict.condition() == CopyCondition.Failed;
         for (ObjectRef ref : refs) {
             ObjectView seen = observed.object(ref);
-            if (seen != null && ObjectIds.isShareable(ref.id()) && !seen.owner().equals(owner)) {
+            if (seen != null && ObjectIds.mayBeShared(ref.id()) && !seen.owner().equals(owner)) {
                 // another component has written the shared object since, and waits for it
                 continue;
             }

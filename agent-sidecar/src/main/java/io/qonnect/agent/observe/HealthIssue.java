@@ -16,6 +16,8 @@ public record HealthIssue(String reason, String message, boolean lasting, boolea
     /** Reasons with which the kubelet reports a failed image pull. */
     public static final Set<String> FAILED_PULL = Set.of("ErrImagePull", "ImagePullBackOff");
 
+    public static final String PROXY_STILL_RUNS = "ProxyStillRuns";
+
     public static HealthIssue lasting(String reason, String message) {
         return new HealthIssue(reason, message, true, false);
     }
@@ -27,6 +29,13 @@ public record HealthIssue(String reason, String message, boolean lasting, boolea
     /** Creates an issue that describes a normal wait rather than a fault. */
     public static HealthIssue pausing(String reason, String message) {
         return new HealthIssue(reason, message, false, true);
+    }
+
+    /** Returns the issue with the remedy, if pod security has refused Istio's privileged init container. */
+    HealthIssue withRemedy() {
+        return message.contains("PodSecurity") && message.contains("istio-init")
+                ? and("install Istio's CNI plugin in this cluster, which replaces istio-init")
+                : this;
     }
 
     /** Returns the issue with an addition to its message. */

@@ -3,7 +3,7 @@ package io.qonnect.agent.observe;
 import io.qonnect.agent.inventory.CreatedJob;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.List;
@@ -114,6 +114,6 @@ public final class JobCompletionEvaluator {
                 || ref.kind().equals("CronJob")
                 || (ObjectView.isWaitedFor(ref)
                         && !ref.kind().equals("PersistentVolumeClaim")
-                        && !PodPolicyMatcher.isPolicy(ref.id()));
+                        && !ObjectScope.isPolicy(ref.id()));
     }
 }

@@ -64,6 +64,9 @@ final class PodDiagnoser {
             // newer kubelets include the registry's error in the status
             return own.message().contains("ErrImagePull:") ? own : own.and(message(events, "Failed", "Failed to pull"));
         }
+        if (own.reason().equals(HealthIssue.PROXY_STILL_RUNS)) {
+            return own;
+        }
         String killer = message(events, "Unhealthy", "Liveness");
         return own.and(killer == null ? message(events, "Unhealthy", "Startup") : killer);
     }

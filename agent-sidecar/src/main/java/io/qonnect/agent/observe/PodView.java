@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param claims names of the volume claims that it mounts
  * @param summary what its status says to people; null = not known
  * @param extendedRequests the GPUs and other extended resources that it requests
+ * @param proxied whether it has Istio's proxy
  */
 @Value.Builder
 @RecordStyle
@@ -48,7 +49,8 @@ public record PodView(
         List<String> claims,
         @Nullable PodSummary summary,
         Map<String, Long> extendedRequests,
-        int priority)
+        int priority,
+        boolean proxied)
         implements WithPodView {
 
     public String id() {

@@ -78,6 +78,11 @@ final class WorkloadPodEvaluator {
     /** Returns why the workload is not available; null = unknown. */
     @Nullable
     HealthIssue healthIssue() {
+        HealthIssue worst = worstIssue();
+        return worst == null ? null : worst.withRemedy();
+    }
+
+    private @Nullable HealthIssue worstIssue() {
         HealthIssue workloadFailure = workload.failure();
         if (workloadFailure != null && workloadFailure.pausing()) {
             return workloadFailure;

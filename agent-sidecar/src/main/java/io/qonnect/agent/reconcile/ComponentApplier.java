@@ -34,6 +34,7 @@ import io.qonnect.agent.reconcile.replace.ComponentUpdatePreparer;
 import io.qonnect.agent.reconcile.replace.LoadBalancerConverter;
 import io.qonnect.agent.reconcile.replace.ObjectReplacer;
 import io.qonnect.agent.reconcile.replace.ReplicaCountPreserver;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.ArrayList;
@@ -199,7 +200,7 @@ final class ComponentApplier {
         /**
          * Removes from {@code live} the shared objects, such as ConfigMaps, that this command need not write. An object
          * is skipped if another component has written it with a command that is at least as new, or if the cluster's
-         * administrators provide an object of that name.
+         * administrators provide an object of that name. Their access policy never stands in for the application's.
          */
         private void skipSharedObjects(Map<ObjectRef, Optional<JsonNode>> live) throws ApiFailure {
             for (ObjectRef ref : List.copyOf(live.keySet())) {
@@ -219,7 +220,8 @@ final class ComponentApplier {
         }
 
         private boolean isProvided(ObjectRef ref, JsonNode live) throws ApiFailure {
-            return command.shared().stream().map(ObjectRef::of).anyMatch(ref::equals)
+            return !ObjectScope.isAccessPolicy(ref.id())
+                    && command.shared().stream().map(ObjectRef::of).anyMatch(ref::equals)
                     && preflightCheck
                             .first(command, editor.inventory(), Map.of(ref, Optional.of(live)))
                             .filter(obstacle -> obstacle.phase() == CommandOutcome.Phase.Blocked)

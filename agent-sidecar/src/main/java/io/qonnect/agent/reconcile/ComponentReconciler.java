@@ -8,8 +8,6 @@ import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.EntryDetails;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
-import io.qonnect.agent.kinds.OperatorManagedKinds;
-import io.qonnect.agent.operators.OperatorManagedKind;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.MemberClusterApi.WriteResult;
@@ -188,7 +186,8 @@ public final class ComponentReconciler {
             }
             boolean namespaceMissing = namespaceState == NamespaceState.Missing;
             Map<ObjectRef, Optional<JsonNode>> read = new TreeMap<>();
-            Command effective = ObjectOwnershipTransfer.effective(command, known);
+            Command effective =
+                    ObjectOwnershipTransfer.effective(LocalCommandAdjuster.withoutIdleMeshObjects(command, api), known);
             EntryDetails details = detailsAhead(effective, before);
             if (command.action() == Command.Action.Run) {
                 retention.restore(effective);
@@ -203,7 +202,7 @@ public final class ComponentReconciler {
             ComponentObjectRemover remover =
                     new ComponentObjectRemover(api, objectLabels, effective, editor, deleter, context);
             if (namespaceMissing && !(command.paused() && details.due().isEmpty())) {
-                namespaces.create(namespace);
+                namespaces.create(command);
             }
             if (fillsClaims(command)) {
                 // the task begins with the permit's record, and would fail if the quota refused its claims
@@ -218,6 +217,10 @@ public final class ComponentReconciler {
             }
             if (command.action() != Command.Action.Run) {
                 return remover.stop();
+            }
+            Optional<String> unlabelled = namespaces.label(command);
+            if (unlabelled.isPresent()) {
+                return CommandOutcome.of(Phase.Blocked, editor.inventory(), "NamespaceNotAllowed", unlabelled.get());
             }
             context.preparation().run();
             return run(effective, components.attempt(effective, read, editor, deleter), editor, remover, context);
@@ -331,37 +334,10 @@ public final class ComponentReconciler {
         if (entry == null || entry.goneSince() != null) {
             return current;
         }
-        if (hasPods(component, current) || hasOperatedPods(entry)) {
+        if (RemainingPodCheck.hasPods(api, component, current, entry)) {
             throw ApiFailure.stillTerminating("a pod of " + component);
         }
         return recordResults(component, current, entry, entry.gone(since, claims.remaining(component, entry)));
-    }
-
-    private boolean hasOperatedPods(InventoryEntry entry) throws ApiFailure {
-        for (ObjectRef ref : entry.orphaned() ? List.<ObjectRef>of() : entry.objects()) {
-            Optional<OperatorManagedKind> kind = OperatorManagedKinds.of(ref);
-            if (kind.isPresent()
-                    && !api.list("v1", "Pod", ref.namespace(), kind.get().podLabel() + "=" + ref.name())
-                            .isEmpty()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Returns whether a component has pods, not counting the pods of workloads that no longer belong to the component.
-     */
-    private boolean hasPods(ComponentKey component, AppInventory inventory) throws ApiFailure {
-        if (!api.hasPods(component)) {
-            return false;
-        }
-        AppKey application = component.application();
-        List<JsonNode> pods = api.list("v1", "Pod", application.namespace(), OwnershipLabeler.selector(component));
-        // an empty list means that a pod ended between the two requests; count the pod as present until the next
-        // attempt confirms that it is gone
-        return pods.isEmpty()
-                || !pods.stream().allMatch(pod -> ObjectOwnershipTransfer.isGivenUp(pod, component, inventory));
     }
 
     /**

@@ -11,7 +11,10 @@ import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.fields.ConfigChangePropagator;
 import io.qonnect.agent.reconcile.replace.ConfigHashSalter;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.command.Command;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -71,5 +74,20 @@ final class LocalCommandAdjuster {
                 new ConfigChangePropagator(command, before, labels, live).propagateChanges(objects),
                 command.shared(),
                 command.keep());
+    }
+
+    /** Leaves out the shared mesh objects that a cluster without Istio does not serve. The lead sends no component here that needs them. */
+    static Command withoutIdleMeshObjects(Command command, MemberClusterApi api) throws ApiFailure {
+        if (command.shared().stream().map(ObjectIds::of).noneMatch(ObjectScope::isOfMesh) || api.hasIstio()) {
+            return command;
+        }
+        List<JsonNode> shared = new ArrayList<>();
+        for (JsonNode object : command.shared()) {
+            ObjectRef ref = ObjectRef.of(object);
+            if (!ObjectScope.isOfMesh(ref.id()) || api.serves(ref.apiVersion(), ref.kind())) {
+                shared.add(object);
+            }
+        }
+        return command.withObjects(command.objects(), shared, command.keep());
     }
 }

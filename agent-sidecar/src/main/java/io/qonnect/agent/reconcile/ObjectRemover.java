@@ -1,6 +1,7 @@
 package io.qonnect.agent.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.InventoryEntry;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.reconcile.api.ApiFailure;
@@ -13,7 +14,7 @@ import io.qonnect.agent.reconcile.command.DefaultServiceAccount;
 import io.qonnect.agent.reconcile.command.InventoryEditor;
 import io.qonnect.agent.reconcile.command.ReconcileContext;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
-import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
@@ -21,6 +22,7 @@ import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +76,14 @@ final class ObjectRemover {
      */
     List<ObjectRef> removeAll() throws ApiFailure {
         InventoryEntry entry = editor.entry();
-        List<ObjectRef> left = remove(
-                entry.objects().stream().filter(ref -> !staysForReturn(ref)).toList());
+        List<ObjectRef> leaving =
+                entry.objects().stream().filter(ref -> !staysForReturn(ref)).toList();
+        List<ObjectRef> policies = leaving.stream().filter(this::outlastsPods).toList();
+        List<ObjectRef> left =
+                remove(leaving.stream().filter(ref -> !policies.contains(ref)).toList());
+        if (left.isEmpty() && !policies.isEmpty()) {
+            left = hasEndingPods(policies) ? policies : remove(policies);
+        }
         // volume claims come last, as existing StatefulSets would create them again
         return left.isEmpty() && !entry.orphaned()
                 ? claims.removeCreated(
@@ -86,13 +94,35 @@ final class ObjectRemover {
                 : left;
     }
 
+    /** Whether an object is removed after the pods. A pod that is ending still answers, and still calls. */
+    private boolean outlastsPods(ObjectRef ref) {
+        return command.action() == Command.Action.Stop
+                && (ObjectScope.outlastsPods(ref.id()) || ObjectScope.isRoute(ref.id()));
+    }
+
+    /** Whether a stopped component that has one of some policies still has pods. */
+    private boolean hasEndingPods(List<ObjectRef> policies) throws ApiFailure {
+        AppInventory inventory = editor.inventory();
+        for (Map.Entry<String, InventoryEntry> each : inventory.components().entrySet()) {
+            InventoryEntry entry = each.getValue();
+            if (entry.action() == Command.Action.Stop
+                    && entry.goneSince() == null
+                    && policies.stream().anyMatch(entry::has)
+                    && RemainingPodCheck.hasPods(
+                            api, inventory.application().component(each.getKey()), inventory, entry)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Whether an object stays because the move with data that has stopped its component may be given up, or come back. A load balancer or
      * an Ingress would come back with another address, so only the objects that start pods must go. Claims have their own rules.
      */
     private boolean staysForReturn(ObjectRef ref) {
         DataTask task = command.data();
-        boolean startsPods = PodPolicyMatcher.isAutoscaler(ref.id())
+        boolean startsPods = ObjectScope.isAutoscaler(ref.id())
                 || ManifestKind.of(ref.apiVersion(), ref.kind())
                         .filter(kind -> kind.hasTemplate() || kind.isIntegration())
                         .isPresent();

@@ -487,4 +487,15 @@ class HealthTest {
                 .value();
         return new OwnershipLabeler("system").mark(object, KEY, STAMP);
     }
+
+    @Test
+    void namesThePluginIfPodSecurityRefusesIstiosInitContainer() {
+        ObservedComponentHealth verdict = verdict(
+                "apps/v1",
+                "Deployment",
+                "replicas: 1",
+                "replicas: 0, conditions: [{type: ReplicaFailure, status: 'True', reason: FailedCreate, message: 'violates PodSecurity: container istio-init'}]");
+
+        assertThat(String.valueOf(verdict.issue())).contains("CNI plugin");
+    }
 }

@@ -15,7 +15,9 @@ import io.qonnect.agent.reconcile.links.ClusterLinkApplier;
 import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.fixture.TestRecords;
+import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
@@ -258,5 +260,49 @@ class ClusterLinkControllerTest {
         }
         lock.unlock();
         return true;
+    }
+
+    @Test
+    void exportStaysOnStandbyWhileIstiodIsAway() throws ApiFailure {
+        ObjectRef istiod = new ObjectRef("apps/v1", "Deployment", "shop", "istiod");
+        ObjectNode deployment = object(istiod);
+        deployment.withObject("/metadata/labels").put("app", "istiod");
+        api.apply(deployment, true);
+        ObjectNode export = link(new ObjectRef("v1", "Service", "shop", "back-qonnect"));
+        export.withObject("/metadata/labels").put(Links.EXPORT, "back").put(Links.WITH_IDENTITIES, "true");
+        controller.listed(application -> Map.of("back", ServiceEndpoints.NONE));
+
+        links("here", export);
+        assertThat(reports.links.orElseThrow().exports()).containsEntry("back", ServiceEndpoints.NONE.onStandby());
+        assertThat(reports.links.orElseThrow().routes())
+                .map(ServiceRoute::cluster)
+                .containsExactly("far");
+
+        ObjectNode pod = deployment.deepCopy().put("apiVersion", "v1").put("kind", "Pod");
+        pod.withArray("/status/conditions")
+                .addObject()
+                .put("type", "Ready")
+                .put("status", "True")
+                .put("lastTransitionTime", "2020-01-01T00:00:00Z");
+        api.apply(pod, true);
+        threads.pass(10_000);
+        assertThat(reports.links.orElseThrow().exports()).containsEntry("back", ServiceEndpoints.NONE);
+    }
+
+    @Test
+    void defaultRuleGivesWayToARuleOfTheWholeMesh() throws ApiFailure {
+        ObjectRef own = new ObjectRef("networking.istio.io/v1", "DestinationRule", "shop", "back-qonnect");
+        ObjectNode rule = link(own);
+        rule.withObject("/metadata/labels").put(LinkLabels.DEFAULT_RULE, "true");
+        rule.putObject("spec").put("host", "back");
+        links("far", rule);
+        assertThat(api.find(own)).isPresent();
+
+        ObjectNode ofMesh = object(new ObjectRef(own.apiVersion(), own.kind(), "istio-system", "all"));
+        ofMesh.putObject("spec").put("host", "*.local");
+        api.createNamespace("istio-system");
+        api.apply(ofMesh, true);
+        threads.pass(60_000);
+        assertThat(api.find(own)).isEmpty();
     }
 }

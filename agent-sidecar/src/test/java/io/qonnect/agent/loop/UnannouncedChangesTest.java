@@ -83,7 +83,8 @@ class UnannouncedChangesTest {
                         List.of(),
                         null,
                         Map.of(),
-                        0));
+                        0,
+                        false));
         loop.onChanged(OF_PODS);
     }
 

@@ -93,7 +93,8 @@ class UnchangedClusterTest {
                         List.of(),
                         null,
                         Map.of(),
-                        0));
+                        0,
+                        false));
         seen(false, null);
         threads.pass(5_000);
         assertThat(last().condition()).isEqualTo(CopyCondition.Progressing);

@@ -37,6 +37,7 @@ public final class TestPods {
                 List.of(),
                 null,
                 Map.of(),
-                0);
+                0,
+                false);
     }
 }

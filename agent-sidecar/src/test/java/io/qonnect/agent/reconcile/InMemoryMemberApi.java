@@ -521,6 +521,8 @@ public final class InMemoryMemberApi implements MemberClusterApi {
                                 && OwnershipLabeler.ownerOf(e.getValue()).equals(OwnershipLabeler.owner(component)));
     }
 
+    private final Map<String, ObjectNode> namespaceMetadata = new TreeMap<>();
+
     /** API versions that the cluster does not serve. */
     public final Set<String> unservedVersions = new TreeSet<>(Set.of(UNSERVED));
 
@@ -617,15 +619,24 @@ public final class InMemoryMemberApi implements MemberClusterApi {
         if (privileged.contains(name)) {
             metadata.withObject("/labels").put("pod-security.kubernetes.io/enforce", "privileged");
         }
+        Optional.ofNullable(namespaceMetadata.get(name)).ifPresent(more -> merge(metadata, more));
         return namespaces.contains(name) ? Optional.of(namespace) : Optional.empty();
     }
 
     @Override
-    public boolean createNamespace(String name) throws ApiFailure {
+    public void patchNamespace(String name, ObjectNode metadata) throws ApiFailure {
+        write("patch Namespace " + name);
+        merge(namespaceMetadata.computeIfAbsent(name, none -> Json.mapper().createObjectNode()), metadata);
+        done();
+    }
+
+    @Override
+    public boolean createNamespace(String name, ObjectNode metadata) throws ApiFailure {
         if (namespaces.contains(name)) {
             return false;
         }
         write("create Namespace " + name);
+        namespaceMetadata.put(name, metadata.deepCopy());
         namespaces.add(name);
         labelled.add(name);
         done();

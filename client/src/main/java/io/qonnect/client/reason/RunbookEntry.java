@@ -57,6 +57,8 @@ public enum RunbookEntry {
     PAUSED(PendingReason.PAUSED.code()),
     PLANNED_WAIT("A component waits as planned"),
     POLICY_ELSEWHERE("PolicyElsewhere"),
+    PROXY_MISSING("ProxyMissing"),
+    STALE_ENDPOINTS("StaleEndpoints"),
     QUOTA_NOT_ENFORCED("A quota is not enforced"),
     READING_REFUSED(EventReasons.READING_REFUSED),
     SOURCE_SILENT("A source is silent"),

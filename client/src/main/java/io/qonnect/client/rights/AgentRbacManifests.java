@@ -5,6 +5,7 @@ import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -113,12 +114,29 @@ public final class AgentRbacManifests {
                     List.of("serviceimports"),
                     List.of("list")));
         }
-        if (driver == ConnectivityDriverType.ISTIO || driver == ConnectivityDriverType.ISTIO_MULTICLUSTER) {
-            String why = "The entry of an application for its users, which moves with its component.";
+        if (driver.isIstio()) {
+            String why = "The entries, routes and policies of applications.";
             rules.add(Rule.forAnyName(
-                    why, List.of("gateway.networking.k8s.io"), List.of("gateways", "httproutes"), WRITE));
+                    why,
+                    List.of("gateway.networking.k8s.io"),
+                    List.of("gateways", "grpcroutes", "httproutes", "tcproutes", "tlsroutes"),
+                    WRITE));
             rules.add(Rule.forAnyName(
-                    why, List.of("networking.istio.io"), List.of("gateways", "virtualservices"), WRITE));
+                    why,
+                    List.of("networking.istio.io"),
+                    List.of("gateways", "proxyconfigs", "serviceentries", "sidecars", "virtualservices"),
+                    WRITE));
+            rules.add(Rule.forAnyName(
+                    why,
+                    List.of("security.istio.io"),
+                    List.of("authorizationpolicies", "peerauthentications", "requestauthentications"),
+                    WRITE));
+            rules.add(Rule.forAnyName(why, List.of("telemetry.istio.io"), List.of("telemetries"), WRITE));
+            rules.add(Rule.forAnyName(
+                    "To change the labels by which a namespace asks for Istio's proxy.",
+                    List.of(""),
+                    List.of("namespaces"),
+                    List.of("patch")));
         }
         return addedRole(NAME + "-connectivity", "The connectivity driver " + driver.id(), rules);
     }
@@ -331,6 +349,17 @@ public final class AgentRbacManifests {
                         List.of(group),
                         List.copyOf(plurals),
                         WRITE)));
+        Arrays.stream(LinkObjectKind.values())
+                .filter(kind -> kind != LinkObjectKind.SERVICE)
+                .collect(Collectors.groupingBy(
+                        LinkObjectKind::group,
+                        TreeMap::new,
+                        Collectors.mapping(LinkObjectKind::resource, Collectors.toList())))
+                .forEach((group, resources) -> rules.add(Rule.forAnyName(
+                        "To remove what an earlier connectivity driver wrote.",
+                        List.of(group),
+                        resources,
+                        List.of("get", "delete"))));
         rules.addAll(leaderElectionRules());
         return rules;
     }

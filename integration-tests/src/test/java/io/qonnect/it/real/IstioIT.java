@@ -1,7 +1,6 @@
 package io.qonnect.it.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.qonnect.it.real.MeshCaller.CallResult;
 import io.qonnect.kb.fixture.TestRecords;
@@ -44,7 +43,7 @@ class IstioIT {
     @ParameterizedTest
     @EnumSource(names = {"ISTIO", "ISTIO_MULTICLUSTER"})
     void callsFollowTheirProviders(ConnectivityDriverType driver) throws IOException, InterruptedException {
-        assumeTrue(Istiod.isBuilt() || System.getenv("CI") != null, "istiod is missing; .ci/istiod builds it");
+        Istiod.build();
         int moves = Integer.getInteger("qonnect.moves", TIERS.size() * MOVES_PER_ROUND);
         int rounds = (moves + MOVES_PER_ROUND - 1) / MOVES_PER_ROUND;
         try (RealFederation real = RealFederation.start(1)) {

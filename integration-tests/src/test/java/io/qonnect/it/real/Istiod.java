@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.images.IstioBinaries;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.kubernetes.Kubeconfig;
@@ -12,19 +13,15 @@ import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ReadinessWaiter;
-import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** A real istiod for one cluster, on the loopback interface. {@code .ci/istiod} builds it. */
+/** A real istiod for one cluster, on the loopback interface.  */
 final class Istiod implements AutoCloseable {
-    private static final Path HOME = ExternalToolProvider.userCache().resolve("istio");
-    private static final Path PROGRAM = HOME.resolve("pilot-discovery");
+    private static final IstioBinaries ISTIO = new IstioBinaries(UserShell::print);
     private static final String NAMESPACE = "istio-system";
     private static final ApiResource SECRETS = new ApiResource("v1", "secrets");
     private static final ApiResource DEFINITIONS =
@@ -50,7 +47,7 @@ final class Istiod implements AutoCloseable {
         }
         Map<String, String> environment = remotes.isEmpty() ? Map.of() : Map.of("ENABLE_MCS_SERVICE_DISCOVERY", "true");
         List<String> command = List.of(
-                PROGRAM.toString(),
+                ISTIO.istiod().toString(),
                 "discovery",
                 "--kubeconfig=" + kubeconfig,
                 "--grpcAddr=127.0.0.1:" + XDS_PORT,
@@ -64,40 +61,31 @@ final class Istiod implements AutoCloseable {
     }
 
     /**
-     * Returns the Secret that {@code istioctl create-remote-secret} would write. The CA certificate is inlined, because
-     * istiod refuses a kubeconfig with file paths.
+     * Returns the Secret that {@code istioctl create-remote-secret} would write.
      */
-    private static ObjectNode remoteSecret(Path file) throws IOException {
+    private static ObjectNode remoteSecret(Path file) {
         Kubeconfig remote = Kubeconfig.read(file);
-        String authority = Base64.getEncoder().encodeToString(Files.readAllBytes(remote.authority()));
-        String text = Files.readString(file)
-                .replaceFirst("certificate-authority: \"[^\"]+\"", "certificate-authority-data: " + authority);
+
         ObjectNode secret = Json.mapper().createObjectNode();
         secret.putObject("metadata")
                 .put("name", "istio-remote-secret-" + remote.cluster())
                 .putObject("labels")
                 .put("istio/multiCluster", "true");
-        secret.putObject("stringData").put(remote.cluster(), text);
+        secret.putObject("stringData").put(remote.cluster(), remote.textWith(remote.token()));
         return secret;
-    }
-
-    static boolean isBuilt() {
-        return Files.isExecutable(PROGRAM);
     }
 
     /** Creates the definitions of Istio's networking kinds and of ServiceExport in a cluster. */
     static void define(ClusterApiClient cluster) throws IOException {
         try (MappingIterator<JsonNode> all = new YAMLMapper()
                 .readerFor(JsonNode.class)
-                .readValues(HOME.resolve("crds.yaml").toFile())) {
+                .readValues(ISTIO.source("manifests/charts/base/files/crd-all.gen.yaml")
+                        .toFile())) {
             all.readAll().stream()
                     .filter(definition -> definition.at("/spec/group").asText().equals("networking.istio.io"))
                     .forEach(definition -> cluster.create(DEFINITIONS, null, definition));
         }
-        cluster.create(
-                DEFINITIONS,
-                null,
-                new YAMLMapper().readTree(HOME.resolve("service-exports.yaml").toFile()));
+        cluster.create(DEFINITIONS, null, new YAMLMapper().readTree(ISTIO.serviceExportDefinition()));
     }
 
     /** Returns the bootstrap configuration with which gRPC's xDS client asks this istiod. */
@@ -112,5 +100,10 @@ final class Istiod implements AutoCloseable {
     @Override
     public void close() {
         process.close();
+    }
+
+    /** Builds the program unless it is cached. The compiler would starve running clusters. */
+    static void build() {
+        ISTIO.istiod();
     }
 }

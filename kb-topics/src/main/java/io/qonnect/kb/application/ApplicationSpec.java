@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -127,8 +128,22 @@ public record ApplicationSpec(
         ClaimUsage usage = new ClaimUsage(this);
         return SharedObjectFinder.resolve(components).stream()
                 .anyMatch(component -> !usage.borrowed(component.name()).isEmpty()
-                        || component.shared().stream().anyMatch(PodPolicyMatcher::isPolicy)
+                        || component.shared().stream().anyMatch(ObjectScope::isPolicy)
                         || ObjectIds.listedBy(component).stream().anyMatch(ObjectIds::isCustom));
+    }
+
+    /** Whether an earlier release accepted this version, and left mesh objects with the components that list them. */
+    public boolean leavesMeshObjects() {
+        SharedObjectFinder finder = new SharedObjectFinder(components);
+        return components.stream()
+                .flatMap(component -> finder.missingPolicies(component).stream())
+                .anyMatch(ObjectScope::isOfMesh);
+    }
+
+    /** Returns the objects that go with a component: those that it shares, and its own. */
+    public List<JsonNode> manifestsWith(ComponentSpec component) {
+        return Stream.concat(sharedManifests(component).stream(), component.manifests().stream())
+                .toList();
     }
 
     /** Returns the objects that the document has but QONNECT leaves alone, see {@link FormatConversion#skipped}. */

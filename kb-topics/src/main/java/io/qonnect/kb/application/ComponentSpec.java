@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param spread in how many clusters the component runs; null = in one. {@code replicas} counts for each cluster
  * @param data how the data in the component's claims moves with it; null = claims keep the component in their cluster
  * @param overrides patches by cluster label, see {@link ClusterOverrides}
+ * @param namespaceLabels the labels that the application wants on its namespace, see {@link SidecarInjection}
  */
 @Value.Builder
 @RecordStyle
@@ -64,9 +68,13 @@ public record ComponentSpec(
         @Nullable String movedTo,
         @Nullable Spread spread,
         @Nullable DataSpec data,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterOverride> overrides)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterOverride> overrides,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> namespaceLabels)
         implements WithComponentSpec {
     public ComponentSpec {
+        namespaceLabels = namespaceLabels == null
+                ? Map.of()
+                : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(namespaceLabels)));
         tiers = List.copyOf(tiers);
         overrides = overrides == null ? List.of() : List.copyOf(overrides);
         affinity = affinity == null ? ClusterAffinity.ANY : affinity;
@@ -93,7 +101,8 @@ public record ComponentSpec(
                 .foreignServices(List.of())
                 .addresses(List.of())
                 .ignoreDifferences(List.of())
-                .overrides(List.of());
+                .overrides(List.of())
+                .namespaceLabels(Map.of());
     }
 
     /** Returns a copy with another start deadline; null = none. */

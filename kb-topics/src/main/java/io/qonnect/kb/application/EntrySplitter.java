@@ -28,6 +28,7 @@ public final class EntrySplitter {
                 .manifests(whole.manifests().stream().filter(taken::contains).toList())
                 .startDeadlineSeconds(whole.startDeadlineSeconds())
                 .adopt(whole.adopt())
+                .namespaceLabels(whole.namespaceLabels())
                 .build();
         List<JsonNode> rest = whole.manifests().stream()
                 .filter(Predicate.not(taken::contains))

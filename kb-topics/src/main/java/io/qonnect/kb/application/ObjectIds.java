@@ -81,8 +81,20 @@ public final class ObjectIds {
     }
 
     /** Whether several components in one cluster may have this object at the same time. */
+    public static boolean mayBeShared(String id) {
+        return SHAREABLE.contains(kind(id)) || ObjectScope.isPolicy(id);
+    }
+
+    /** Whether an object {@link #mayBeShared} and needs no handover between components. A route needs one, since it may be an entry. */
     public static boolean isShareable(String id) {
-        return SHAREABLE.contains(kind(id)) || PodPolicyMatcher.isPolicy(id);
+        return mayBeShared(id) && !ObjectScope.isRoute(id);
+    }
+
+    /** Returns the objects of a component that decisions record: those that it lists, and shared ones that need no handover. */
+    public static Set<String> recordedFor(ComponentSpec component) {
+        Set<String> ids = listedBy(component);
+        component.shared().stream().filter(ObjectIds::isShareable).forEach(ids::add);
+        return ids;
     }
 
     /** Whether the object is a custom resource. */

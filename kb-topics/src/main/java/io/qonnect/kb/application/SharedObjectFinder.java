@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the objects that a component needs although another component lists them: the ConfigMaps, Secrets and service
- * accounts that its pods use, and the network policies, disruption budgets and autoscalers that apply to its pods.
+ * accounts that its pods use, and the objects that take effect there ({@link ObjectScope}).
  * These objects are applied in every cluster where the component runs. A service account includes its Secrets, its
  * RoleBindings and their Roles.
  *
@@ -45,14 +47,16 @@ public final class SharedObjectFinder {
 
     private final Map<String, JsonNode> listedOnce = new TreeMap<>();
     private final Set<String> componentNames = new HashSet<>();
+    private final MeshObjectFinder mesh;
 
     public SharedObjectFinder(List<ComponentSpec> components) {
+        mesh = new MeshObjectFinder(components);
         Set<String> repeated = new HashSet<>();
         for (ComponentSpec component : components) {
             componentNames.add(component.name());
             for (JsonNode manifest : component.manifests()) {
                 String id = ObjectIds.of(manifest);
-                if (ObjectIds.isShareable(id) && listedOnce.put(id, manifest) != null) {
+                if (ObjectIds.mayBeShared(id) && listedOnce.put(id, manifest) != null) {
                     repeated.add(id);
                 }
             }
@@ -81,8 +85,7 @@ public final class SharedObjectFinder {
      */
     public List<String> missingPolicies(ComponentSpec component) {
         return usedBy(component, false).stream()
-                .filter(id ->
-                        PodPolicyMatcher.isPolicy(id) && !component.shared().contains(id))
+                .filter(id -> ObjectScope.isPolicy(id) && !component.shared().contains(id))
                 .toList();
     }
 
@@ -93,8 +96,12 @@ public final class SharedObjectFinder {
         Set<String> own = ObjectIds.listedBy(component);
         Set<String> used = new TreeSet<>();
         Deque<JsonNode> open = new ArrayDeque<>(component.manifests());
+        Set<String> ofMesh = Stream.concat(
+                        mesh.policiesFor(component).stream().map(ObjectIds::of),
+                        mesh.rulesFor(component).stream().map(TrafficRule::id))
+                .collect(Collectors.toSet());
         listedOnce.forEach((id, manifest) -> {
-            if (!own.contains(id) && PodPolicyMatcher.appliesTo(manifest, component)) {
+            if (!own.contains(id) && (ofMesh.contains(id) || ObjectScope.appliesTo(manifest, component))) {
                 used.add(id);
                 open.add(manifest);
             }

@@ -35,6 +35,12 @@ public record ServedApi(
      */
     public static final String CAMEL_K_WATCHDOG = "watchdog for Camel K";
 
+    /** Listed in {@code operators} if Istio refuses plain text in all namespaces that do not say otherwise. */
+    public static final String STRICT_MESH = "Istio with strict mutual TLS";
+
+    /** A version that every release of Istio serves. */
+    public static final String ISTIO_API = "networking.istio.io/v1alpha3";
+
     public ServedApi {
         Map<String, List<String>> sorted = new TreeMap<>();
         if (kinds != null) {
@@ -53,5 +59,9 @@ public record ServedApi(
 
     public boolean serves(String apiVersion, String kind) {
         return kinds.getOrDefault(apiVersion, List.of()).contains(kind);
+    }
+
+    public boolean hasIstio() {
+        return kinds.keySet().stream().anyMatch(version -> version.startsWith("networking.istio.io/"));
     }
 }

@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param dataObjects the manifests that the task of a command to stop needs: claims, workloads and the store's Secret. They
  *     are not in {@code objects}, which the agent would record as running
  * @param lostClaims the claims that the lead knows to have been replaced. The agent only reports them back, as notes
+ * @param namespaceLabels the labels that the namespace needs before pods start
  */
 @Value.Builder
 @RecordStyle
@@ -79,7 +80,8 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers,
         @Nullable DataTask data,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> dataObjects,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostClaims)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostClaims,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> namespaceLabels)
         implements WithCommand {
 
     /** Returns a builder in which all other fields are empty, 0 or false. */
@@ -102,7 +104,8 @@ public record Command(
                 .skipped(List.of())
                 .providers(Map.of())
                 .dataObjects(List.of())
-                .lostClaims(List.of());
+                .lostClaims(List.of())
+                .namespaceLabels(Map.of());
     }
 
     /**
@@ -138,6 +141,9 @@ public record Command(
     }
 
     public Command {
+        namespaceLabels = namespaceLabels == null
+                ? Map.of()
+                : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(namespaceLabels)));
         lostClaims = lostClaims == null ? List.of() : List.copyOf(lostClaims);
         objects = objects == null ? List.of() : List.copyOf(objects);
         dataObjects = dataObjects == null ? List.of() : List.copyOf(dataObjects);

@@ -19,9 +19,20 @@ public enum ConnectivityDriverType {
     /** Services with EndpointSlices that point to the cluster where the called component serves. */
     SERVICE("service", LinkObjectKind.ENDPOINT_SLICE),
     /** Services with Istio's WorkloadEntries that point to the cluster where the called component serves. */
-    ISTIO("istio", LinkObjectKind.WORKLOAD_ENTRY, LinkObjectKind.DESTINATION_RULE, LinkObjectKind.GATEWAY),
+    ISTIO(
+            "istio",
+            LinkObjectKind.ENDPOINT_SLICE,
+            LinkObjectKind.WORKLOAD_ENTRY,
+            LinkObjectKind.DESTINATION_RULE,
+            LinkObjectKind.GATEWAY),
     /** Services whose endpoints istiod reads from the other clusters with its remote secrets. */
-    ISTIO_MULTICLUSTER("istio-multicluster", LinkObjectKind.DESTINATION_RULE, LinkObjectKind.SERVICE_EXPORT),
+    ISTIO_MULTICLUSTER(
+            "istio-multicluster",
+            LinkObjectKind.ENDPOINT_SLICE,
+            LinkObjectKind.WORKLOAD_ENTRY,
+            LinkObjectKind.GATEWAY,
+            LinkObjectKind.DESTINATION_RULE,
+            LinkObjectKind.SERVICE_EXPORT),
     /** The Multi-Cluster Services API, as Submariner, Cilium and GKE implement it. */
     MCS("mcs", LinkObjectKind.SERVICE_EXPORT);
 
@@ -44,6 +55,10 @@ public enum ConnectivityDriverType {
     /** Returns the kinds that the driver writes, apart from Services. */
     public List<LinkObjectKind> kinds() {
         return kinds;
+    }
+
+    public boolean isIstio() {
+        return this == ISTIO || this == ISTIO_MULTICLUSTER;
     }
 
     /** Returns all drivers by their ids. */

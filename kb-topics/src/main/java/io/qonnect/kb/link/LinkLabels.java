@@ -23,5 +23,14 @@ public final class LinkLabels {
     /** Kubernetes' label of an EndpointSlice. Its value names the controller that writes the slice. */
     public static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 
+    /** Label of an exported Service whose copy is not meant to get calls. Callers in other clusters switch to a copy only after its agent has applied links without this label. */
+    public static final String STANDBY = "qonnect.io/standby";
+
+    /** Label of a generated DestinationRule that the agent leaves out if somebody else's rule covers the host. */
+    public static final String DEFAULT_RULE = "qonnect.io/default-rule";
+
+    /** Label of an EndpointSlice that istiod ignores and kube-proxy uses, so that only callers without a proxy follow the slice. */
+    public static final String HIDDEN_FROM_ISTIO = "multicluster.kubernetes.io/service-name";
+
     private LinkLabels() {}
 }

@@ -9,6 +9,9 @@ public enum LinkObjectKind {
     ENDPOINT_SLICE("discovery.k8s.io", "v1", "EndpointSlice", "endpointslices"),
     WORKLOAD_ENTRY("networking.istio.io", "v1", "WorkloadEntry", "workloadentries"),
     DESTINATION_RULE("networking.istio.io", "v1", "DestinationRule", "destinationrules"),
+    VIRTUAL_SERVICE("networking.istio.io", "v1", "VirtualService", "virtualservices"),
+    HTTP_ROUTE("gateway.networking.k8s.io", "v1", "HTTPRoute", "httproutes"),
+    GRPC_ROUTE("gateway.networking.k8s.io", "v1", "GRPCRoute", "grpcroutes"),
     GATEWAY("gateway.networking.k8s.io", "v1", "Gateway", "gateways"),
     SERVICE_EXPORT("multicluster.x-k8s.io", "v1alpha1", "ServiceExport", "serviceexports"),
     /**

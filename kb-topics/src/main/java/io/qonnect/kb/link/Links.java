@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * The Services, EndpointSlices and mesh objects that one cluster needs to route an application's calls from and to
@@ -59,5 +61,24 @@ public record Links(
 
     public Links withStamp(Stamp other) {
         return new Links(application, other, routes, objects, guests, runnersUp);
+    }
+
+    /** Whether the links take effect only when istiod passes them on to proxies. */
+    public boolean dependsOnIstiod() {
+        return routes.stream().anyMatch(route -> route.way().equals(ServiceRoute.MESH))
+                || objects.stream()
+                        .anyMatch(object -> LinkObjectKind.WORKLOAD_ENTRY.isKindOf(object)
+                                || object.at("/metadata/labels").has(WITH_IDENTITIES));
+    }
+
+    /** Returns the Services that are exported into a mesh, each with whether it is on {@link LinkLabels#STANDBY}. */
+    public Map<String, Boolean> meshExports() {
+        return objects.stream()
+                .map(object -> object.at("/metadata/labels"))
+                .filter(labels -> labels.has(WITH_IDENTITIES))
+                .collect(Collectors.toMap(
+                        labels -> labels.path(EXPORT).asText(),
+                        labels -> labels.has(LinkLabels.STANDBY),
+                        Boolean::logicalOr));
     }
 }

@@ -24,4 +24,7 @@ public record ServiceRoute(
         @Nullable String insteadOf) {
     /** The network path ({@code way}) of calls that stay in the caller's own cluster. */
     public static final String LOCAL = "same cluster";
+
+    /** The network path of calls whose endpoints istiod reads from other clusters. */
+    public static final String MESH = "Istio's mesh";
 }

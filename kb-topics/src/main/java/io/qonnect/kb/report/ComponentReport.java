@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param data the data of a component with {@code data} in this cluster; null = the cluster has none
  * @param paused whether the last command that the agent recorded was paused, from which a restore learns of the pause
  * @param boundClaims the first claims of the copy that have a volume, by name. The lead remembers them, since a cluster can lose the agent's own records
+ * @param proxies whether all ready pods have Istio's proxy, by workload such as {@code Deployment/web}. Jobs are left out
  */
 @Value.Builder
 @RecordStyle
@@ -82,7 +83,8 @@ public record ComponentReport(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers,
         @Nullable DataReport data,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ClaimIdentity> boundClaims)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, ClaimIdentity> boundClaims,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> proxies)
         implements WithComponentReport {
     /**
      * Reason code of a component that is starting normally. Nothing is wrong, but the time counts towards its start
@@ -121,6 +123,7 @@ public record ComponentReport(
             TENANT_QUOTA);
 
     public ComponentReport {
+        proxies = proxies == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(proxies)));
         boundClaims =
                 boundClaims == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(boundClaims)));
         work = BatchJobStatus.NONE.equals(work) ? null : work;
@@ -153,7 +156,8 @@ public record ComponentReport(
                 .actions(List.of())
                 .providers(Map.of())
                 .paused(false)
-                .boundClaims(Map.of());
+                .boundClaims(Map.of())
+                .proxies(Map.of());
     }
 
     /** Returns this report, marked to say that the component consists only of Jobs, all of which have completed. */

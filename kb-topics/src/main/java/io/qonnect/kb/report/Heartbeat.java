@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param unansweredSince when the last heartbeat with an answering API server was made, by the agent's clock, because compaction removes that heartbeat; null = the API server answers, never did, or the agent is too old to say
  * @param publicKey the key for which commands to this agent are sealed; null = the agent cannot open any
  * @param apiPatienceMillis for how long the API server may be silent, while the agent is heard, before the cluster is lost; 0 = the usual timeout applies
+ * @param takesMeshLinks whether links under an Istio driver may have EndpointSlices and routes, which earlier agents cannot write
  */
 @Value.Builder
 @RecordStyle
@@ -39,7 +40,8 @@ public record Heartbeat(
         @Nullable String version,
         @Nullable Instant unansweredSince,
         @Nullable PublicSealingKey publicKey,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long apiPatienceMillis)
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long apiPatienceMillis,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean takesMeshLinks)
         implements WithHeartbeat {
 
     /** Returns a builder for a running agent whose API server answers. */
@@ -49,6 +51,7 @@ public record Heartbeat(
                 .apiServerReachable(true)
                 .stopping(false)
                 .takesLinks(false)
+                .takesMeshLinks(false)
                 .apiPatienceMillis(0);
     }
 }

@@ -7,10 +7,14 @@ import io.qonnect.kb.application.CrossAppServiceRef;
 import io.qonnect.kb.application.Dependency;
 import io.qonnect.kb.application.EndpointPlaceholderResolver;
 import io.qonnect.kb.application.HostReferenceScanner;
+import io.qonnect.kb.application.MeshObjectFinder;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.SidecarInjection;
+import io.qonnect.kb.application.TrafficRule;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.application.manifest.ServiceSelectorMatcher;
 import io.qonnect.kb.link.LinkObjectKind;
+import io.qonnect.planner.connectivity.driver.MeshUse;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,29 +46,35 @@ public final class CallGraph {
 
     private final Map<String, HostReferenceScanner> mentions = new HashMap<>();
     private final boolean onlyNamed;
+    private final MeshObjectFinder mesh;
+    private final boolean onlyProxies;
     private final ApplicationSpec application;
 
     /**
      * A component, with the Services that it calls by name: those under {@code connectivity} in its spec, and the
      * backends of its Ingresses and routes.
+     *
+     * @param routed the Services to which the routes beside the component lead
      */
-    private record ComponentNode(ComponentSpec spec, Set<String> named) {}
+    private record ComponentNode(ComponentSpec spec, Set<String> named, Set<String> routed) {}
 
     /** A Service, with the components that have its pods. */
     private record ServiceProviders(ProvidedService service, Set<String> providers) {}
 
     public CallGraph(ApplicationSpec spec) {
         application = spec;
+        mesh = new MeshObjectFinder(spec.components());
+        onlyProxies = spec.components().stream().allMatch(CallGraph::callsOnlyByProxy);
         onlyNamed = spec.components().stream().anyMatch(c -> !c.connectivity().isEmpty());
         for (ComponentSpec component : spec.components()) {
-            parts.put(component.name(), new ComponentNode(component, calledByName(component)));
+            parts.put(component.name(), new ComponentNode(component, calledByName(component), routedBeside(component)));
             component.manifests().stream()
                     .filter(LinkObjectKind.SERVICE::isKindOf)
-                    .map(manifest -> new ProvidedService(component, manifest))
+                    .map(manifest -> ProvidedService.of(component, manifest))
                     .filter(service -> whyNeverLinked(service).isEmpty())
                     .forEach(service -> servicesByName
                             .computeIfAbsent(service.name(), name -> new ArrayList<>())
-                            .add(new ServiceProviders(service, componentsWithPods(service, spec))));
+                            .add(describe(service)));
         }
     }
 
@@ -111,19 +121,73 @@ public final class CallGraph {
                         && object.at("/metadata/name").asText().equals(service));
     }
 
-    private static Set<String> calledByName(ComponentSpec consumer) {
+    private ServiceProviders describe(ProvidedService service) {
+        Set<String> providers = componentsWithPods(service, application);
+        List<ComponentSpec> all = application.components();
+        List<JsonNode> policies = all.stream()
+                .filter(component -> providers.contains(component.name()))
+                .flatMap(component -> mesh.policiesFor(podsOf(service, component)).stream()
+                        .filter(policy -> SidecarInjection.isIntended(podsOf(service, component), all)))
+                .toList();
+        List<TrafficRule> rules = mesh.rules().stream()
+                .filter(rule -> rule.covers(service.name()))
+                .toList();
+        return new ServiceProviders(
+                new ProvidedService(service.component(), service.manifest(), new MeshUse(rules, policies, onlyProxies)),
+                providers);
+    }
+
+    /** Returns a component with only the workloads that a Service selects, if any are known. */
+    private static ComponentSpec podsOf(ProvidedService service, ComponentSpec component) {
+        List<JsonNode> selected = component.manifests().stream()
+                .filter(object -> ServiceSelectorMatcher.selects(service.manifest(), object))
+                .toList();
+        return selected.isEmpty() ? component : component.withManifests(selected);
+    }
+
+    private static boolean callsOnlyByProxy(ComponentSpec component) {
+        return SidecarInjection.workloads(component)
+                        .allMatch(workload ->
+                                SidecarInjection.of(workload, component).orElse(false))
+                && component.manifests().stream()
+                        .filter(EntryObjectFinder::isEntryPoint)
+                        .allMatch(entry -> entry.path("apiVersion").asText().startsWith("networking.istio.io/"));
+    }
+
+    private Set<String> routedBeside(ComponentSpec component) {
+        return TrafficRule.among(application.manifestsWith(component).stream()).stream()
+                .flatMap(TrafficRule::destinations)
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether calls to one Service may end at another, because it is the same or a route leads there. */
+    boolean leadsTo(String called, String service) {
+        return TrafficRule.withDestinations(Set.of(called), mesh.rules()).contains(service);
+    }
+
+    /** Whether a rule takes effect beside a component, but does not go with it. Only versions of earlier releases have such rules. */
+    boolean lacks(String component, TrafficRule rule) {
+        return application
+                .component(component)
+                .filter(spec -> !spec.shared().contains(rule.id())
+                        && !ObjectIds.listedBy(spec).contains(rule.id())
+                        && mesh.rulesFor(spec).contains(rule))
+                .isPresent();
+    }
+
+    private Set<String> calledByName(ComponentSpec consumer) {
         Set<String> byPlaceholder = new TreeSet<>();
         for (JsonNode manifest : consumer.connectivity().isEmpty() ? List.<JsonNode>of() : consumer.manifests()) {
             EndpointPlaceholderResolver.in(manifest.toString()).stream()
                     .filter(placeholder -> !placeholder.attribute().equals("port"))
                     .forEach(placeholder -> byPlaceholder.add(placeholder.component()));
         }
-        Set<String> named = new TreeSet<>(EntryObjectFinder.backends(consumer.manifests()));
+        Set<String> named = new TreeSet<>(EntryObjectFinder.backends(application.manifestsWith(consumer)));
         consumer.connectivity().stream()
                 .filter(dependency -> !byPlaceholder.contains(dependency.target()))
                 .map(Dependency::service)
                 .forEach(named::add);
-        return named;
+        return TrafficRule.withDestinations(named, mesh.rules());
     }
 
     /** Returns all Services that can be called from other clusters, ordered by name. */
@@ -198,6 +262,7 @@ public final class CallGraph {
             return lists(component, service);
         }
         return part.named().contains(service.name())
+                || part.routed().contains(service.name())
                 || (!onlyNamed && part.spec().entry() == null);
     }
 

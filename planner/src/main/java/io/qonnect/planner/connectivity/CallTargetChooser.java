@@ -3,12 +3,10 @@ package io.qonnect.planner.connectivity;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.link.Endpoint;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
 import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
-import io.qonnect.planner.connectivity.driver.ServiceLink;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -88,9 +86,10 @@ final class CallTargetChooser {
     }
 
     private CallTarget nearestOfFittest(List<CallTarget> offered) {
-        CallTarget fittest = Collections.min(offered, FITNESS);
+        Comparator<CallTarget> fitness = FITNESS.thenComparing(this::isOnStandby);
+        CallTarget fittest = Collections.min(offered, fitness);
         List<CallTarget> equallyFit = offered.stream()
-                .filter(target -> FITNESS.compare(target, fittest) == 0)
+                .filter(target -> fitness.compare(target, fittest) == 0)
                 .toList();
         List<String> clusters = equallyFit.stream().map(CallTarget::cluster).toList();
         String caller = localNetwork.cluster();
@@ -105,20 +104,30 @@ final class CallTargetChooser {
         List<CallTarget> reached = ranked.isEmpty() ? reached(CallTargetRanking.lastResort(alternatives)) : ranked;
         return reached.stream()
                 .filter(callTarget -> !callTarget.empty())
-                .findFirst()
+                .min(Comparator.comparing(this::isOnStandby))
                 .or(() -> reached.stream().findFirst());
+    }
+
+    /** Whether another cluster has yet to confirm that its mesh passes calls on to a copy. */
+    private boolean isOnStandby(CallTarget target) {
+        return target.link().way() != NetworkPath.LOCAL
+                && context.endpoints(target.cluster(), service.name()).standby();
     }
 
     private List<CallTarget> reached(List<Copy> ranked) {
         List<CallTarget> reached = new ArrayList<>();
         for (Copy copy : ranked) {
             ClusterNetwork to = context.network(copy.cluster());
-            ConnectivityDrivers.pathBetween(localNetwork, to, service).ifPresent(way -> {
-                List<Endpoint> endpoints = way.endpoints(context.endpoints(to.cluster(), service.name()), to);
-                boolean reported = !driver.findsEndpoints() && (way != NetworkPath.LOCAL || copies.hasAlternatives());
-                reached.add(new CallTarget(
-                        copy, new ServiceLink(service, way, to, endpoints), reported && endpoints.isEmpty(), null));
-            });
+            ConnectivityDrivers.link(localNetwork, to, service, context.endpoints(to.cluster(), service.name()))
+                    .ifPresent(link -> {
+                        boolean reported = switch (link.way()) {
+                            case MESH, CLUSTER_SET -> false;
+                            case LOCAL -> !driver.findsEndpoints() && copies.hasAlternatives();
+                            default -> true;
+                        };
+                        reached.add(new CallTarget(
+                                copy, link, reported && link.endpoints().isEmpty(), null));
+                    });
         }
         return reached;
     }

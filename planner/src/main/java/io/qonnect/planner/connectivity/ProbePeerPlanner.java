@@ -51,10 +51,10 @@ public final class ProbePeerPlanner {
 
     private static Optional<ProbePeers.Peer> peer(
             ClusterNetwork localNetwork, ClusterNetwork to, NetworkPath way, ServiceEndpoints probe) {
-        if (way == NetworkPath.GATEWAY) {
+        if (ConnectivityDrivers.crossesGateway(localNetwork, to, way) && to.gateway() != null) {
             return Optional.ofNullable(to.gateway())
-                    .map(gateway ->
-                            new ProbePeers.Peer(to.cluster(), way.text(), gateway, IstioDriver.GATEWAY_PORT, true));
+                    .map(gateway -> new ProbePeers.Peer(
+                            to.cluster(), NetworkPath.GATEWAY.text(), gateway, IstioDriver.GATEWAY_PORT, true));
         }
         // the path that a mesh takes is unknown to the planner, so probe the direct path, if the clusters declare one
         return NetworkPath.plain(localNetwork, to)

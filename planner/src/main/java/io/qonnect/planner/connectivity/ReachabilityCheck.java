@@ -5,7 +5,6 @@ import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ConnectivityDriver;
-import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
 import java.util.List;
@@ -47,15 +46,13 @@ public record ReachabilityCheck(Map<String, LinkReport> reports, Function<String
      * @param serving number of clusters that export the Service now, which a ServiceImport is expected to list
      */
     public Optional<String> whyUnreachable(ProvidedService service, String from, String to, int serving) {
-        ClusterNetwork provider = networks.apply(to);
-        Optional<NetworkPath> way = ConnectivityDrivers.pathBetween(networks.apply(from), provider, service);
-        if (way.isEmpty()) {
+        ServiceEndpoints offered = endpoints(to, service.name());
+        Optional<ServiceLink> link =
+                ConnectivityDrivers.link(networks.apply(from), networks.apply(to), service, offered);
+        if (link.isEmpty()) {
             return whyNoPath(service, from, to);
         }
-        ServiceEndpoints offered = endpoints(to, service.name());
-        ServiceLink link =
-                new ServiceLink(service, way.get(), provider, way.get().endpoints(offered, provider));
-        return ConnectivityDrivers.whyUnreachable(link, offered, endpoints(from, service.name()), serving)
+        return ConnectivityDrivers.whyUnreachable(link.get(), offered, endpoints(from, service.name()), serving)
                 .map(why -> problem(to).orElse(why));
     }
 

@@ -64,8 +64,12 @@ public final class ReportedLinks {
         return endpointLosses.getOrDefault(application, Map.of()).getOrDefault(cluster, Map.of());
     }
 
-    /** Stores a report. Returns whether it differs from the last one. */
-    public boolean put(String cluster, LinkReport report) {
+    /** Stores a report. An agent that has restarted and cannot apply its links knows no routes, so the last ones stay. Returns whether it differs from the last one. */
+    public boolean put(String cluster, LinkReport sent) {
+        LinkReport report = sent.problem() != null && sent.routes().isEmpty()
+                ? new LinkReport(
+                        sent.application(), routes(cluster, sent.application()), sent.exports(), sent.problem())
+                : sent;
         return !report.equals(reports.computeIfAbsent(report.application(), none -> new TreeMap<>())
                 .put(cluster, report));
     }

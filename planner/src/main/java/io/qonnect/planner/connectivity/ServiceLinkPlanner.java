@@ -13,8 +13,10 @@ import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
 import io.qonnect.planner.connectivity.driver.StandInServiceRenderer;
+import io.qonnect.planner.connectivity.istio.IstioDriver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -34,6 +36,7 @@ final class ServiceLinkPlanner {
     private final ConnectivityDriver driver;
     private final ServiceBackends copies;
     private final boolean moving;
+    private final Optional<MeshLinkPlanner> mesh;
     /** The destinations of calls from this cluster; empty = there are no callers, or no copy is reachable. */
     private final List<CallTarget> callTargets;
 
@@ -52,6 +55,9 @@ final class ServiceLinkPlanner {
         this.context = context;
         this.localNetwork = context.network(cluster);
         this.driver = driver;
+        this.mesh = localNetwork.driver().isIstio()
+                ? Optional.of(new MeshLinkPlanner(usage, localNetwork, context))
+                : Optional.empty();
         this.copies = usage.seenFrom(cluster);
         this.moving = copies.isMovingIn(cluster);
         this.callTargets = usage.callers().contains(cluster) && !service.isAlias()
@@ -116,7 +122,10 @@ final class ServiceLinkPlanner {
             return called && !listed ? List.of(driver.standIn(service, false)) : List.of();
         }
         List<ObjectNode> objects = new ArrayList<>(exportObjects());
+        mesh.ifPresent(istio -> objects.addAll(istio.rules(callTargets)));
         objects.addAll(callerObjects(callTargets));
+        mesh.filter(istio -> !selects && localProviders().stream().anyMatch(istio::isCalledThroughGateway))
+                .ifPresent(istio -> objects.addAll(istio.gatewayEntries()));
         boolean besideCopy = listed
                 || copies.holders().stream().anyMatch(this::isLocal)
                 || usage.mayReturnTo(localNetwork.cluster());
@@ -141,10 +150,17 @@ final class ServiceLinkPlanner {
     private List<ObjectNode> callerObjects(List<CallTarget> targets) {
         List<ServiceLink> links = targets.stream()
                 .map(CallTarget::link)
-                .filter(link -> !selects || (hasLocalTarget() && (moving || link.way() != NetworkPath.LOCAL)))
+                .filter(link -> !selects
+                        || ((hasLocalTarget() || (mesh.isPresent() && !service.isHeadless()))
+                                && (moving || link.way() != NetworkPath.LOCAL)))
                 .distinct()
                 .toList();
-        return links.isEmpty() ? List.of() : driver.callerObjects(links);
+        List<ObjectNode> objects = new ArrayList<>(links.isEmpty() ? List.of() : driver.callerObjects(links));
+        if (!selects) {
+            IstioDriver.prefer(objects);
+        }
+        mesh.ifPresent(istio -> objects.addAll(istio.plainSlices(links)));
+        return objects;
     }
 
     /** Gives a stand-in the annotations of its Service if an Ingress or route in this cluster may lead to the Service. */
@@ -180,8 +196,7 @@ final class ServiceLinkPlanner {
         Set<NetworkPath> ways = (forOthers
                         ? usage.callers().stream()
                         : Stream.of(localNetwork.cluster()).filter(usage.callers()::contains))
-                .flatMap(caller ->
-                        ConnectivityDrivers.pathBetween(context.network(caller), localNetwork, service).stream())
+                .flatMap(caller -> pathsFrom(context.network(caller)))
                 .filter(way -> forLocalCallers || way != NetworkPath.LOCAL)
                 .collect(Collectors.toCollection(TreeSet::new));
         boolean wanted = local.stream()
@@ -190,6 +205,12 @@ final class ServiceLinkPlanner {
                                         .indexOf(copy)
                                 == 0);
         return ways.isEmpty() ? List.of() : driver.providerObjects(service, localNetwork, ways, wanted);
+    }
+
+    private Stream<NetworkPath> pathsFrom(ClusterNetwork caller) {
+        return ConnectivityDrivers.pathBetween(caller, localNetwork, service).stream()
+                .flatMap(way -> Stream.concat(
+                        Stream.of(way), mesh.flatMap(istio -> istio.plainPath(caller, localNetwork)).stream()));
     }
 
     private List<Copy> localProviders() {
@@ -206,7 +227,10 @@ final class ServiceLinkPlanner {
      */
     private boolean keepsItsService(Copy local) {
         return (service.isHeadless() && service.componentHas("StatefulSet", set -> true))
-                || (driver.findsEndpoints() && local.state() == CopyState.Serving);
+                || (driver.findsEndpoints()
+                        && (local.state() == CopyState.Serving
+                                || mesh.filter(istio -> istio.isCalledThroughGateway(local))
+                                        .isPresent()));
     }
 
     private boolean isLocal(Copy copy) {

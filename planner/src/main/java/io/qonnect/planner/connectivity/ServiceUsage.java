@@ -1,12 +1,19 @@
 package io.qonnect.planner.connectivity;
 
+import io.qonnect.kb.application.TrafficRule;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.link.ConnectivityDriverType;
+import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,6 +38,8 @@ final class ServiceUsage {
     private final Set<String> callers = new HashSet<>();
     private final Set<String> callersWithEntry = new HashSet<>();
     private final Map<String, Set<AppKey>> callerApplications = new HashMap<>();
+    private final Map<String, Set<TrafficRule>> missingRules = new HashMap<>();
+    private final List<ClusterNetwork> lostProviders = new ArrayList<>();
 
     ServiceUsage(Decision decision, ProvidedService service, LinkPlanningContext context) {
         this.service = service;
@@ -43,6 +52,14 @@ final class ServiceUsage {
         // a Retired caller counts, too: its pods still make calls while they terminate
         for (Copy copy : decision.copies()) {
             CallGraph graph = context.calls(copy.generation());
+            service.mesh().rules().stream()
+                    .filter(rule -> graph.lacks(copy.component(), rule))
+                    .forEach(rule -> missingRules
+                            .computeIfAbsent(copy.cluster(), none -> new HashSet<>())
+                            .add(rule));
+            if (isLostWithExport(copy, graph, context)) {
+                lostProviders.add(context.network(copy.cluster()));
+            }
             if (calls(copy, graph)) {
                 callers.add(copy.cluster());
                 if (graph.hasEntryPoint(copy.component())) {
@@ -51,7 +68,7 @@ final class ServiceUsage {
             }
         }
         for (CrossAppCaller caller : context.externalCallers()) {
-            if (caller.service().equals(service.name())
+            if (context.calls(decision.generation()).leadsTo(caller.service(), service.name())
                     && AllowedCallers.allows(service, caller.application(), caller.needsConsent())) {
                 callers.add(caller.cluster());
                 callerApplications
@@ -70,6 +87,37 @@ final class ServiceUsage {
                 || (copy.state().runs()
                         && graph.providers(service).contains(copy.component())
                         && !seenFrom(copy.cluster()).providers().contains(copy));
+    }
+
+    /** Whether a copy's cluster went silent while it exported the Service. In a planned move, the export goes on standby first. */
+    private boolean isLostWithExport(Copy copy, CallGraph graph, LinkPlanningContext context) {
+        if ((copy.state() != CopyState.Stranded && copy.state() != CopyState.Retired)
+                || copy.slot().isSite()
+                || !graph.providers(service).contains(copy.component())) {
+            return false;
+        }
+        ServiceEndpoints reported = context.endpoints(copy.cluster(), service.name());
+        return context.network(copy.cluster()).driver() == ConnectivityDriverType.ISTIO_MULTICLUSTER
+                && !reported.pods().isEmpty()
+                && !reported.standby();
+    }
+
+    /** Returns the lost clusters whose endpoints the istiods of other clusters still have. */
+    List<ClusterNetwork> lostProviders() {
+        return lostProviders;
+    }
+
+    /** Returns the rules that no command brings to a cluster, although they take effect there. */
+    List<TrafficRule> rulesToCopy(String cluster) {
+        return service.mesh().rules().stream()
+                .filter(rule -> callerApplications.containsKey(cluster)
+                        || missingRules.getOrDefault(cluster, Set.of()).contains(rule))
+                .toList();
+    }
+
+    /** Whether a pod without a proxy may take part in the calls from a cluster. Nothing is known of the pods of other applications. */
+    boolean hasPlainCalls(String cluster) {
+        return !service.mesh().onlyProxies() || callerApplications.containsKey(cluster);
     }
 
     ProvidedService service() {

@@ -56,7 +56,8 @@ final class ClusterDirectory {
     boolean profile(ClusterProfile profile) {
         String cluster = profile.cluster();
         profiledAttributes.put(cluster, ClusterAttributes.of(profile));
-        profiled.put(cluster, new ClusterNetwork(cluster, profile.gatewayAddress(), Connectivity.NONE, List.of()));
+        profiled.put(
+                cluster, new ClusterNetwork(cluster, profile.gatewayAddress(), Connectivity.NONE, List.of(), false));
         return updateNetwork(cluster);
     }
 

@@ -550,7 +550,8 @@ final class ClusterStore implements PlanningContext {
                 entry.history(),
                 entry.recent(),
                 report.data(),
-                report.boundClaims());
+                report.boundClaims(),
+                report.proxies());
     }
 
     @Override

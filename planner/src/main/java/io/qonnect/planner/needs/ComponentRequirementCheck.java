@@ -1,10 +1,12 @@
 package io.qonnect.planner.needs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.DataObjects;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.ObjectScope;
+import io.qonnect.kb.application.SidecarInjection;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.cluster.DataSupport;
@@ -14,7 +16,6 @@ import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.qos.explain.RejectionKind;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -31,17 +32,12 @@ public final class ComponentRequirementCheck {
     public static final String NO_OPERATOR = RejectionKind.NO_OPERATOR.code();
     public static final String NO_KAMELET = RejectionKind.NO_KAMELET.code();
 
-    private static final Map<String, String> AUTOSCALER_VERSIONS = Map.of(
-            "ScaledObject.keda.sh",
-            "keda.sh/v1alpha1",
-            "VerticalPodAutoscaler.autoscaling.k8s.io",
-            "autoscaling.k8s.io/v1");
-
     private ComponentRequirementCheck() {}
 
     /**
      * Returns the first requirement that a cluster lacks; null = none is known to be missing.
      *
+     * @param shared the objects of other components that the cluster must take too
      * @param namespace namespace of the application
      * @param api the API that the cluster reports; null = none is reported
      * @param isSeen whether any cluster reports a given operator. An operator that no cluster reports may be installed
@@ -49,6 +45,7 @@ public final class ComponentRequirementCheck {
      */
     public static @Nullable ExclusionReason missingRequirement(
             ComponentSpec component,
+            List<JsonNode> shared,
             String namespace,
             String cluster,
             @Nullable ServedApi api,
@@ -57,8 +54,8 @@ public final class ComponentRequirementCheck {
         if (api == null || forData != null) {
             return forData;
         }
-        for (JsonNode manifest : Stream.concat(component.manifests().stream(), sharedAutoscalers(component))
-                .toList()) {
+        for (JsonNode manifest :
+                Stream.concat(component.manifests().stream(), shared.stream()).toList()) {
             String apiVersion = manifest.path("apiVersion").asText();
             String kind = manifest.path("kind").asText();
             if (ManifestKind.of(apiVersion, kind)
@@ -83,15 +80,17 @@ public final class ComponentRequirementCheck {
         return null;
     }
 
-    /** Returns the kind and version of each autoscaler that another component lists for this one. */
-    private static Stream<JsonNode> sharedAutoscalers(ComponentSpec component) {
-        return component.shared().stream()
-                .map(ObjectIds::kind)
-                .filter(AUTOSCALER_VERSIONS::containsKey)
-                .map(kind -> JsonNodeFactory.instance
-                        .objectNode()
-                        .put("apiVersion", AUTOSCALER_VERSIONS.get(kind))
-                        .put("kind", kind.substring(0, kind.indexOf('.'))));
+    /** Returns the shared objects without which a component cannot run in a cluster. Where there is no Istio, only access policies that are meant for the component count. */
+    public static List<JsonNode> neededShared(ApplicationSpec spec, ComponentSpec component, @Nullable ServedApi api) {
+        return spec.sharedManifests(component).stream()
+                .filter(object -> {
+                    String id = ObjectIds.of(object);
+                    return !ObjectScope.isOfMesh(id)
+                            || (api != null && api.hasIstio())
+                            || (ObjectScope.isAccessPolicy(id)
+                                    && SidecarInjection.isIntended(component, spec.components()));
+                })
+                .toList();
     }
 
     private static List<String> operators(JsonNode manifest) {

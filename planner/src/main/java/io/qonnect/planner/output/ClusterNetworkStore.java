@@ -3,6 +3,7 @@ package io.qonnect.planner.output;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.link.AddressRange;
 import io.qonnect.kb.link.ServiceEndpoints;
+import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NetworkReport;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.lead.RoundTripTimeStore;
@@ -23,8 +24,8 @@ final class ClusterNetworkStore {
 
     private final Map<String, ServiceEndpoints> probes = new HashMap<>();
 
-    /** Clusters whose agents announce in their heartbeats that they can apply {@link Links} records. */
-    private final Set<String> linkCapableClusters = new HashSet<>();
+    /** Clusters whose agents announce in their heartbeats that they can apply {@link Links} records, each with whether it takes those of a mesh. */
+    private final Map<String, Boolean> linkCapableClusters = new HashMap<>();
 
     /** Clusters whose reports were read to their end in this leadership term. */
     private final Set<String> caughtUp = new HashSet<>();
@@ -56,8 +57,11 @@ final class ClusterNetworkStore {
     }
 
     /** Stores whether a cluster's agent can apply {@link Links}. Returns whether that has changed. */
-    boolean setTakesLinks(String cluster, boolean takes) {
-        return takes ? linkCapableClusters.add(cluster) : linkCapableClusters.remove(cluster);
+    boolean setTakesLinks(String cluster, Heartbeat heartbeat) {
+        return heartbeat.takesLinks()
+                ? !Objects.equals(
+                        linkCapableClusters.put(cluster, heartbeat.takesMeshLinks()), heartbeat.takesMeshLinks())
+                : linkCapableClusters.remove(cluster) != null;
     }
 
     /** Stores the endpoints of an agent's probe port. Returns whether they have changed. */
@@ -89,7 +93,10 @@ final class ClusterNetworkStore {
 
     /** Returns a cluster's network settings. Its registered settings are ignored unless its agent can apply {@link Links} records. */
     ClusterNetwork network(String cluster) {
-        return linkCapableClusters.contains(cluster) ? declared(cluster) : ClusterNetwork.unknown(cluster);
+        Boolean takesMeshLinks = linkCapableClusters.get(cluster);
+        return takesMeshLinks != null
+                ? declared(cluster).withEarlierAgent(!takesMeshLinks)
+                : ClusterNetwork.unknown(cluster);
     }
 
     /** Returns a cluster's registered network settings, whatever its agent can apply. */

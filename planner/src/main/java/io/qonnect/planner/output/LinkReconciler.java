@@ -109,7 +109,7 @@ public final class LinkReconciler {
      */
     public void report(String cluster, Report report) {
         Heartbeat heartbeat = report.heartbeat();
-        if (heartbeat != null && networks.setTakesLinks(cluster, heartbeat.takesLinks())) {
+        if (heartbeat != null && networks.setTakesLinks(cluster, heartbeat)) {
             touch(cluster);
         }
         LinkReport links = report.links();

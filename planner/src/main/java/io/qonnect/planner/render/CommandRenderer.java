@@ -100,6 +100,7 @@ public final class CommandRenderer {
                 .lastReport(copy.lastReport())
                 .objects(objects)
                 .adopt(component.adopt())
+                .namespaceLabels(component.namespaceLabels())
                 .images(copy.images())
                 .paused(copy.paused())
                 .lostClaims(copy.lostClaims())

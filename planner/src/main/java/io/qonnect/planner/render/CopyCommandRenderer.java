@@ -5,7 +5,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
@@ -61,8 +61,8 @@ public final class CopyCommandRenderer {
      */
     private static boolean belongsHere(ApplicationSpec spec, ComponentSpec component, JsonNode manifest) {
         String id = ObjectIds.of(manifest);
-        boolean scalesAnother = PodPolicyMatcher.isAutoscaler(id)
-                && !PodPolicyMatcher.appliesTo(manifest, component)
+        boolean scalesAnother = ObjectScope.isAutoscaler(id)
+                && !ObjectScope.appliesTo(manifest, component)
                 && spec.components().stream().anyMatch(other -> other.shared().contains(id));
         return !scalesAnother
                 && ToolMarks.lifecycleMark(manifest)

@@ -41,8 +41,12 @@ class ConnectivityDriversTest {
         fixture.cluster("a", driver, "one", ServiceExposureMode.NODES, "192.0.2.1");
         fixture.cluster("b", driver, "two", ServiceExposureMode.NODES, "192.0.2.2");
 
+        fixture.cluster("c", ConnectivityDriverType.ISTIO, "three", null, "192.0.2.3");
+        fixture.reports("c", "details", pod("10.3.0.5", "192.0.2.3"));
+
         List<String> kinds = Stream.of("a", "b")
-                .flatMap(cluster -> fixture.links(cluster, CALLER, "reviews@b:Serving").objects().stream())
+                .flatMap(cluster ->
+                        fixture.links(cluster, CALLER, "reviews@b:Serving", "details@c:Serving").objects().stream())
                 .map(object -> object.path("kind").asText())
                 .filter(kind -> !kind.equals("Service"))
                 .distinct()
@@ -139,7 +143,7 @@ class ConnectivityDriversTest {
     @Test
     void placeholderIsLocalNameElseGatewayElseClusterSet() {
         ClusterNetwork edge = ClusterNetwork.unknown("edge");
-        ClusterNetwork cloud = new ClusterNetwork("cloud", "cloud.example.org", Connectivity.NONE, List.of());
+        ClusterNetwork cloud = new ClusterNetwork("cloud", "cloud.example.org", Connectivity.NONE, List.of(), false);
 
         assertThat(PlaceholderHostResolver.host("shop", "db", cloud, cloud)).isEqualTo("db.shop.svc");
         assertThat(PlaceholderHostResolver.host("shop", "db", edge, cloud)).isEqualTo("cloud.example.org");

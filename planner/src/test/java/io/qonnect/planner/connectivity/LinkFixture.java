@@ -91,7 +91,7 @@ public final class LinkFixture implements LinkPlanningContext {
         networks.put(
                 name,
                 new ClusterNetwork(
-                        name, gateway, TestRecords.connectivity(driver, network, expose, Map.of()), List.of()));
+                        name, gateway, TestRecords.connectivity(driver, network, expose, Map.of()), List.of(), false));
     }
 
     /** Puts the clusters a, b and c into one network. */

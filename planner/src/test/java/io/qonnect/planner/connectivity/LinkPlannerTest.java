@@ -252,7 +252,8 @@ class LinkPlannerTest {
     void shortensLongNames() {
         ComponentSpec reviews = Bookinfo.component("r".repeat(63), Tier.fog);
 
-        assertThat(DnsLabel.is(new ProvidedService(reviews, reviews.manifests().get(1)).linkName()))
+        assertThat(DnsLabel.is(
+                        ProvidedService.of(reviews, reviews.manifests().get(1)).linkName()))
                 .isTrue();
     }
 }

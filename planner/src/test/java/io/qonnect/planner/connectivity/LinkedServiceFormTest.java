@@ -59,7 +59,7 @@ class LinkedServiceFormTest {
         ComponentSpec reviews =
                 Json.tryRead(Json.bytes(component), ComponentSpec.class).orElseThrow();
         fixture.wish(Bookinfo.component("productpage", Tier.cloud), reviews);
-        return new ProvidedService(reviews, service);
+        return ProvidedService.of(reviews, service);
     }
 
     private void reports(Endpoint pod) {
@@ -75,7 +75,8 @@ class LinkedServiceFormTest {
                 "b",
                 null,
                 new Connectivity(null, null, ServiceExposureMode.LOAD_BALANCER, Map.of(), declared),
-                List.of());
+                List.of(),
+                false);
         return new ServiceDriver()
                 .providerObjects(service, here, Set.of(NetworkPath.LOAD_BALANCER), true)
                 .get(0);
@@ -197,7 +198,7 @@ class LinkedServiceFormTest {
     void istioSubsetsFindTheirPodsInTheCallersCluster() {
         fixture.flat(ConnectivityDriverType.ISTIO);
         provide("", "", """
-            {'apiVersion': 'networking.istio.io/v1beta1', 'kind': 'DestinationRule', 'metadata': {'name': 'reviews'},
+            {'apiVersion': 'networking.istio.io/v1beta1', 'kind': 'DestinationRule', 'metadata': {'name': 'reviews', 'namespace': 'bookinfo'},
              'spec': {'host': 'reviews.bookinfo.svc.cluster.local', 'subsets': [{'name': 'v2', 'labels': {'version': 'v2'}}]}}""");
         reports(new Endpoint(
                 "10.2.0.5",
@@ -216,16 +217,13 @@ class LinkedServiceFormTest {
     }
 
     @Test
-    void istioHasNoWayToAHeadlessService() {
+    void istioReachesAHeadlessServiceByPlainEndpoints() {
         fixture.flat(ConnectivityDriverType.ISTIO);
-        ProvidedService headless = provide("", "'clusterIP': 'None'");
+        provide("", "'clusterIP': 'None'");
+        reports(POD);
 
-        assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("b"), headless))
-                .isEmpty();
-        assertThat(ConnectivityDrivers.pathBetween(fixture.network("a"), fixture.network("a"), headless))
-                .contains(NetworkPath.LOCAL);
-        assertThat(ConnectivityDrivers.whyNoPath(fixture.network("a"), fixture.network("b"), headless))
-                .startsWith("Istio selects no WorkloadEntries for a headless Service");
+        assertThat(in("a", "EndpointSlice").at("/metadata/labels").has(LinkLabels.HIDDEN_FROM_ISTIO))
+                .isFalse();
     }
 
     @Test

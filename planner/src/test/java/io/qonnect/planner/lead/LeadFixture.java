@@ -335,7 +335,8 @@ public final class LeadFixture {
                                 null,
                                 null,
                                 agentKeys.get(cluster),
-                                0)));
+                                0,
+                                true)));
     }
 
     /** Reports that a cluster routes the calls for a component to another cluster. */

@@ -230,7 +230,7 @@ class NewWayTest {
 
     @Test
     void missingWayHoldsOnlyCallThatIsKnown() {
-        declare("c", ConnectivityDriverType.ISTIO, null);
+        declare("c", ConnectivityDriverType.MCS, null);
         moveFront();
 
         assertThat(lead.state("front", "c")).isEqualTo(CopyState.Serving);
@@ -241,11 +241,11 @@ class NewWayTest {
         ((ObjectNode) front.manifests().get(2).at("/spec/template/spec/containers/0"))
                 .putArray("args")
                 .add("http://back:9080");
-        declare("c", ConnectivityDriverType.ISTIO, null);
+        declare("c", ConnectivityDriverType.MCS, null);
         moveFront();
 
         assertThat(lead.state("front", "c")).isEqualTo(CopyState.Preparing);
-        assertThat(lead.the("front", "c").reason()).contains("c has the driver istio");
+        assertThat(lead.the("front", "c").reason()).contains("c has the driver mcs");
     }
 
     @Test

@@ -152,6 +152,10 @@ public final class PlacementExplainer {
         if (rejected.total() > 0) {
             sentences.add("Ruled out: " + rejected.text() + ".");
         }
+        scores.rejections().stream()
+                .filter(rejection -> rejection.code().equals(PendingComponent.NO_NETWORK_PATH))
+                .findFirst()
+                .ifPresent(example -> sentences.add("For example, " + example.text() + "."));
         return sentences;
     }
 

@@ -56,10 +56,13 @@ final class EarlierExportCheck {
             spec -> !spec.movesByHand().isEmpty()));
 
     /** The fields that revision 1 does not know either. */
-    private static final Map<String, Predicate<ApplicationSpec>> FIELDS_OF_REVISION_2 = Map.of(
+    private static final Map<String, Predicate<ApplicationSpec>> FIELDS_OF_REVISION_2 = new TreeMap<>(Map.of(
+            "namespaceLabels",
+            spec -> spec.components().stream()
+                    .anyMatch(component -> !component.namespaceLabels().isEmpty()),
             "overrides",
             spec -> spec.components().stream()
-                    .anyMatch(component -> !component.overrides().isEmpty()));
+                    .anyMatch(component -> !component.overrides().isEmpty())));
 
     private EarlierExportCheck() {}
 

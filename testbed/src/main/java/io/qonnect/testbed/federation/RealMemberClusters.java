@@ -106,6 +106,14 @@ public final class RealMemberClusters implements AutoCloseable {
         return new RealMemberClusters(options, helm, images);
     }
 
+    Helm helm() {
+        return helm;
+    }
+
+    Path folder() {
+        return folder;
+    }
+
     /** Returns the location of Kafka and etcd, which this machine, all nodes and all pods can reach. */
     ServerLocation core() {
         return new ServerLocation(network.coreAddress(), network::inCore);
@@ -262,10 +270,9 @@ public final class RealMemberClusters implements AutoCloseable {
      * agent's chart in every cluster, which also grants the permissions that the driver needs.
      */
     public void useDriver(ConnectivityDriverType driver, String bootstrapServers) {
+        addedValues.put("connectivity.driver", driver.id());
         for (String cluster : clusters.keySet()) {
-            Map<String, Object> values = agentValues(cluster, bootstrapServers);
-            values.put("connectivity.driver", driver.id());
-            install("qonnect-agent", "qonnect-agent", AGENTS, cluster, values);
+            install("qonnect-agent", "qonnect-agent", AGENTS, cluster, agentValues(cluster, bootstrapServers));
         }
     }
 

@@ -1,22 +1,14 @@
 package io.qonnect.testbed.images;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.ProgressListener;
-import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.process.Folders;
-import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -31,9 +23,8 @@ public final class CamelBinaries {
     private static final String CAMEL_K = "github.com/apache/camel-k/v2@v2.10.1";
     private static final String KEDA = "github.com/kedacore/keda/v2@v2.20.2";
 
-    private final ExternalToolProvider tools = ExternalToolProvider.ofUser();
-    private final Path cache = ExternalToolProvider.userCache().resolve("tools");
-    private final CommandRunner command = new CommandRunner(cache.resolve("camel-k-build.log"));
+    private final ToolCache cache = new ToolCache();
+    private final CommandRunner command = cache.runner("camel-k-build.log");
     private final ProgressListener progress;
 
     CamelBinaries(ProgressListener progress) {
@@ -42,23 +33,23 @@ public final class CamelBinaries {
 
     /** Returns the folder of Camel K's chart. */
     public Path camelChart() {
-        return module(CAMEL_K).resolve("helm/camel-k");
+        return cache.module(CAMEL_K).resolve("helm/camel-k");
     }
 
     /** Returns the folder of KEDA's manifests. */
     public Path kedaManifests() {
-        return module(KEDA).resolve("config");
+        return cache.module(KEDA).resolve("config");
     }
 
     Path kamel() {
-        return program("kamel", version(CAMEL_K), work -> {
+        return cache.program("kamel", version(CAMEL_K), work -> {
             progress.step("building Camel K's operator with Go (once; 7 minutes of CPU time)");
             build(CAMEL_K, "./cmd/kamel", work.resolve("kamel"), List.of());
         });
     }
 
     Path keda() {
-        return program("keda", version(KEDA), work -> {
+        return cache.program("keda", version(KEDA), work -> {
             progress.step("building KEDA's operator with Go (once; 9 minutes of CPU time)");
             String modfile = "-modfile=" + withLibrariesOfCamelK(work);
             build(KEDA, "./cmd/operator", work.resolve("keda"), List.of("-mod=mod", modfile));
@@ -70,9 +61,13 @@ public final class CamelBinaries {
      * start a service that listens on every address.
      */
     public Path registry() {
-        return program("docker-registry", "debian", work -> {
+        return cache.program("docker-registry", "debian", work -> {
             progress.step("unpacking the package docker-registry (once)");
-            command.run(work, required("apt-get", "fetches docker-registry").toString(), "download", "docker-registry");
+            command.run(
+                    work,
+                    cache.required("apt-get", "fetches docker-registry").toString(),
+                    "download",
+                    "docker-registry");
             command.run(
                     work,
                     "sh",
@@ -84,7 +79,7 @@ public final class CamelBinaries {
     /** Returns the folder of the Maven installation that the operator runs. */
     Path maven() {
         try {
-            return required("mvn", "builds integrations")
+            return cache.required("mvn", "builds integrations")
                     .toRealPath()
                     .resolve("../..")
                     .normalize();
@@ -99,7 +94,7 @@ public final class CamelBinaries {
      */
     Path runtime() {
         String pom = Folders.resource(CamelBinaries.class, "camel-runtime.xml");
-        return cached(
+        return cache.cached(
                 "camel-runtime-" + new CacheKeyDigest().add(pom).add(QUARKUS).name(), work -> {
                     progress.step("fetching what Camel K's builds need with Maven (once; 170 MB)");
                     // Quarkus expects a properties artifact for each BOM. An empty one is enough for Camel's BOM, so
@@ -144,13 +139,13 @@ public final class CamelBinaries {
      */
     private Path withLibrariesOfCamelK(Path work) {
         Path modfile = work.resolve("keda.mod");
-        Folders.write(modfile, Folders.read(module(KEDA).resolve("go.mod")));
+        Folders.write(modfile, Folders.read(cache.module(KEDA).resolve("go.mod")));
         Folders.write(
                 work.resolve("keda.sum"),
-                Folders.read(module(KEDA).resolve("go.sum"))
-                        + Folders.read(module(CAMEL_K).resolve("go.sum")));
+                Folders.read(cache.module(KEDA).resolve("go.sum"))
+                        + Folders.read(cache.module(CAMEL_K).resolve("go.sum")));
         Map<String, String> ofCamelK = libraries(CAMEL_K, "./cmd/kamel");
-        List<String> edit = new ArrayList<>(List.of(go(), "mod", "edit"));
+        List<String> edit = new ArrayList<>(List.of(cache.go(), "mod", "edit"));
         libraries(KEDA, "sigs.k8s.io/controller-runtime").forEach((library, version) -> {
             if (!ofCamelK.getOrDefault(library, version).equals(version)) {
                 edit.add("-replace=" + library + "=" + library + "@" + ofCamelK.get(library));
@@ -164,7 +159,8 @@ public final class CamelBinaries {
     /** Returns the versions of the modules that a Go package needs. */
     private Map<String, String> libraries(String module, String goPackage) {
         String format = "{{with .Module}}{{.Path}} {{(or .Replace .).Version}}{{end}}";
-        return CommandRunner.output(go(), "list", "-C", module(module).toString(), "-deps", "-f", format, goPackage)
+        return CommandRunner.output(
+                        cache.go(), "list", "-C", cache.module(module).toString(), "-deps", "-f", format, goPackage)
                 .lines()
                 .map(line -> line.strip().split(" ", 2))
                 .filter(words -> words.length == 2)
@@ -176,54 +172,13 @@ public final class CamelBinaries {
      * directives.
      */
     private void build(String module, String goPackage, Path program, List<String> flags) {
-        List<String> line = new ArrayList<>(List.of(go(), "build"));
+        List<String> line = new ArrayList<>(List.of(cache.go(), "build"));
         line.addAll(flags);
         line.addAll(List.of("-gcflags=all=-dwarf=false", "-ldflags=-s -w", "-o", program.toString(), goPackage));
-        command.run(module(module), Map.of("CGO_ENABLED", "0"), line);
-    }
-
-    private Path module(String module) {
-        String answer = CommandRunner.output(go(), "mod", "download", "-json", module);
-        return Json.tryRead(answer.getBytes(StandardCharsets.UTF_8), JsonNode.class)
-                .filter(json -> json.has("Dir"))
-                .map(json -> Path.of(json.path("Dir").asText()))
-                .orElseThrow(() -> new TestbedException(
-                        "Go cannot fetch " + module + "; `go mod download " + module + "` says why."));
-    }
-
-    private String go() {
-        return required("go", "fetches and builds Camel K and KEDA").toString();
-    }
-
-    private Path required(String program, String purpose) {
-        return tools.installed(program)
-                .orElseThrow(() -> new TestbedException(program + " is not on the PATH; it " + purpose + "."));
+        command.run(cache.module(module), Map.of("CGO_ENABLED", "0"), line);
     }
 
     private static String version(String module) {
         return module.substring(module.indexOf('@') + 1);
-    }
-
-    private Path program(String name, String version, Consumer<Path> obtain) {
-        return tools.installed(name)
-                .orElseGet(() -> cached(name + "-" + version, obtain).resolve(name));
-    }
-
-    /**
-     * Returns a folder of the cache, and fills it if it is missing. A failed attempt leaves its partial work for the
-     * next attempt.
-     */
-    private Path cached(String name, Consumer<Path> fill) {
-        Path folder = cache.resolve(name);
-        if (!Files.exists(folder)) {
-            Path work = Folders.create(cache.resolve("." + name));
-            fill.accept(work);
-            try {
-                Files.move(work, folder, StandardCopyOption.ATOMIC_MOVE);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        }
-        return folder;
     }
 }

@@ -43,6 +43,8 @@ public final class TestbedImages {
                     BOOKINFO + "details-v1:1.20.3",
                     BOOKINFO + "productpage-v1:1.20.3",
                     BOOKINFO + "ratings-v1:1.20.3",
+                    BOOKINFO + "reviews-v1:1.20.3",
+                    BOOKINFO + "reviews-v2:1.20.3",
                     BOOKINFO + "reviews-v3:1.20.3"),
             image(
                     ENTRYPOINT,

@@ -1,8 +1,13 @@
 package io.qonnect.testbed.real;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.process.Folders;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The configuration files of one node.
@@ -26,6 +31,8 @@ record NodeConfigFiles(Path folder, String address, Subnet pods, String dns, Str
      * root folder.
      */
     static final String DISK = "/var/lib/kubelet";
+
+    private static final String NETWORK_PLUGINS = "cni-bin";
 
     static final String SOCKET = "/run/containerd/containerd.sock";
 
@@ -54,7 +61,10 @@ record NodeConfigFiles(Path folder, String address, Subnet pods, String dns, Str
     void write() {
         List.of("cni", "plugins", "hardware/node").forEach(part -> Folders.create(folder.resolve(part)));
         ConfigFiles.write(containerd(), containerd(folder));
-        ConfigFiles.write(folder.resolve("cni/10-bridge.conflist"), bridgeText());
+        Stream.of("bridge", "host-local", "loopback", "portmap")
+                .map(HostRequirements.networkPlugins()::resolve)
+                .forEach(this::linkPlugin);
+        ConfigFiles.write(folder.resolve("cni/10-bridge.conflist"), bridgeText(""));
         ConfigFiles.write(Folders.create(folder.resolve("registries/_default")).resolve("hosts.toml"), NO_REGISTRY);
         ConfigFiles.write(folder.resolve("resolv.conf"), "nameserver " + dns + "\n");
         ConfigFiles.write(kubelet(), kubeletText());
@@ -98,16 +108,32 @@ record NodeConfigFiles(Path folder, String address, Subnet pods, String dns, Str
                 conf_dir = "%1$s/cni"
               [plugins."io.containerd.grpc.v1.cri".registry]
                 config_path = "%1$s/registries"
-            """.formatted(folder, SOCKET, PAUSE_IMAGE, HostRequirements.networkPlugins());
+            """.formatted(folder, SOCKET, PAUSE_IMAGE, folder.resolve(NETWORK_PLUGINS));
     }
 
-    private String bridgeText() {
+    /** Appends a plugin to the pods' network, in a file that takes precedence and outlasts restarts of the node. */
+    void chain(Path plugin, JsonNode settings) {
+        linkPlugin(plugin);
+        Folders.write(folder.resolve("cni/05-chained.conflist"), bridgeText(", " + settings));
+    }
+
+    private void linkPlugin(Path plugin) {
+        Path link = Folders.create(folder.resolve(NETWORK_PLUGINS)).resolve(plugin.getFileName());
+        try {
+            Files.deleteIfExists(link);
+            Files.createSymbolicLink(link, plugin);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private String bridgeText(String morePlugins) {
         return """
             {"cniVersion": "1.0.0", "name": "pods", "plugins": [
               {"type": "bridge", "bridge": "%s", "isGateway": true, "hairpinMode": true,
                 "ipam": {"type": "host-local", "dataDir": "/run/cni", "ranges": [[{"subnet": "%s"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
-              {"type": "portmap", "capabilities": {"portMappings": true}}]}
-            """.formatted(BRIDGE, pods);
+              {"type": "portmap", "capabilities": {"portMappings": true}}%s]}
+            """.formatted(BRIDGE, pods, morePlugins);
     }
 
     private String kubeletText() {

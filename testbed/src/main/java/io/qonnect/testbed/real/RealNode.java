@@ -1,5 +1,6 @@
 package io.qonnect.testbed.real;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.process.ChildProcess;
 import io.qonnect.testbed.process.ChildProcessSpec;
@@ -277,6 +278,11 @@ public final class RealNode {
     /** Lets the node pull images from a registry at {@code HOST:PORT} that speaks plain HTTP. */
     public void trustRegistry(String address) {
         files.trust(address);
+    }
+
+    /** Adds a CNI plugin for the pods that start from now on. */
+    public void addNetworkPlugin(Path plugin, JsonNode settings) {
+        files.chain(plugin, settings);
     }
 
     /** Imports the images of a {@code docker save} archive from this machine. */

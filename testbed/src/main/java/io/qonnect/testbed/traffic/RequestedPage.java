@@ -75,7 +75,7 @@ record RequestedPage(HostResolver names, String host, int port, String path) {
         int sourcePort = socket.getLocalPort();
         try {
             socket.setSoTimeout(remainingMillis(due));
-            String request = "GET " + path + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n";
+            String request = "GET " + path + " HTTP/1.1\r\nConnection: close\r\nHost: " + host + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             Kind kind = answer.isEmpty() ? Kind.BROKEN_CONNECTION : Kind.BAD_STATUS;

@@ -64,7 +64,8 @@ public final class KubeObjectViewMapper {
                 claims(pod),
                 PodSummaryReader.of(pod),
                 PodRequestCalculator.extended(pod.path("spec")),
-                pod.at("/spec/priority").asInt());
+                pod.at("/spec/priority").asInt(),
+                ExportedServiceMapper.identity(pod).isPresent());
     }
 
     private static List<String> claims(JsonNode pod) {

@@ -75,4 +75,11 @@ record PodContainer(JsonNode pod, JsonNode status, boolean init) {
                         .allMatch(status ->
                                 status.at("/state/terminated/exitCode").asInt(-1) == 0);
     }
+
+    /** Whether the container has ended, and the kubelet will not restart it. */
+    boolean hasEndedForGood() {
+        JsonNode ended = status.at("/state/terminated");
+        return !ended.isMissingNode()
+                && (isDone(ended) || pod.at("/spec/restartPolicy").asText().equals("Never"));
+    }
 }

@@ -40,9 +40,25 @@ final class PodIssueDetector {
 
     /** Returns the worst current issue; null = none is known. */
     static @Nullable HealthIssue of(JsonNode pod) {
-        return containers(pod).stream()
+        HealthIssue worst = containers(pod).stream()
                 .map(container -> container.isRunning() ? previousFailure(container) : stopped(container))
                 .reduce(unscheduled(pod), HealthIssue::worse);
+        if (!isKeptByProxy(pod)) {
+            return worst;
+        }
+        String kept = "pod " + pod.at("/metadata/name").asText()
+                + " cannot end, because Istio's proxy still runs. Annotate its template with sidecar.istio.io/nativeSidecar: \"true\"";
+        return HealthIssue.temporary(HealthIssue.PROXY_STILL_RUNS, kept).and(worst == null ? null : worst.message());
+    }
+
+    /** Whether all containers of a Job's pod have ended for good, except a proxy that is no native sidecar. */
+    private static boolean isKeptByProxy(JsonNode pod) {
+        List<String> unfinished = containers(pod).stream()
+                .filter(container -> !container.init() && !container.hasEndedForGood())
+                .map(PodContainer::name)
+                .toList();
+        return unfinished.equals(List.of("istio-proxy"))
+                && pod.at("/status/containerStatuses").size() > 1;
     }
 
     /** Returns the containers that have a status; init containers come first, as they start first. */

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.AppInventory;
 import io.qonnect.agent.inventory.ObjectRef;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +102,19 @@ public interface MemberClusterApi {
     Optional<JsonNode> namespace(String name) throws ApiFailure;
 
     /** Creates a namespace with QONNECT's labels. Returns false if it already exists, whoever owns it. */
-    boolean createNamespace(String name) throws ApiFailure;
+    default boolean createNamespace(String name) throws ApiFailure {
+        return createNamespace(name, Json.mapper().createObjectNode());
+    }
+
+    /** Creates a namespace with further labels and annotations. */
+    boolean createNamespace(String name, ObjectNode metadata) throws ApiFailure;
+
+    /** Changes the metadata of a namespace by a JSON merge patch. */
+    void patchNamespace(String name, ObjectNode metadata) throws ApiFailure;
+
+    default boolean hasIstio() throws ApiFailure {
+        return serves(ServedApi.ISTIO_API, "DestinationRule");
+    }
 
     /** Deletes exactly the namespace that was read. */
     void deleteNamespace(JsonNode read) throws ApiFailure;

@@ -66,7 +66,7 @@ public final class ClaimTracker {
     /** Whether an operator may create claims or pods for the object. */
     public static boolean isOperated(JsonNode object) {
         String id = ObjectIds.of(object);
-        return ObjectIds.isCustom(id) && !ObjectIds.isShareable(id);
+        return ObjectIds.isCustom(id) && !ObjectIds.mayBeShared(id);
     }
 
     /** Updates the inventory, and returns whether the command has to be executed again to create Jobs. */

@@ -76,7 +76,7 @@ public final class PausedObjectFilter {
                 ? FencedWorkloadMarker.isFenced(live)
                         || FencedWorkloadMarker.isPrepared(live)
                         || command.stamp().isBelow(objectLabels.stampOf(live))
-                : objectLabels.belongsToInstallation(live) && !ObjectIds.isShareable(ref.id());
+                : objectLabels.belongsToInstallation(live) && !ObjectIds.mayBeShared(ref.id());
     }
 
     private JsonNode restamp(ObjectRef ref, JsonNode live) throws ApiFailure {

@@ -9,9 +9,10 @@ import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
 import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +34,7 @@ public final class ObjectOwnershipTransfer {
     private ObjectOwnershipTransfer() {}
 
     /**
-     * Returns the command with only the objects that the agent may apply, shared objects first. Objects that a newer
+     * Returns the command with only the objects that the agent may apply, policies and shared objects first. Objects that a newer
      * command has transferred to another component are left out. An object in the command's {@code keep} list is
      * included only if the component already owns the object.
      */
@@ -48,9 +49,10 @@ public final class ObjectOwnershipTransfer {
         Set<String> handedOver = own != null && keepsRunning ? own.details().handedOver() : Set.of();
         // a shared autoscaler comes after its target, which KEDA's webhook looks up
         Map<Boolean, List<JsonNode>> shared = command.shared().stream()
-                .collect(Collectors.partitioningBy(object -> PodPolicyMatcher.isAutoscaler(ObjectIds.of(object))));
+                .collect(Collectors.partitioningBy(object -> ObjectScope.isAutoscaler(ObjectIds.of(object))));
         List<JsonNode> objects = Stream.of(shared.get(false), command.objects(), shared.get(true))
                 .flatMap(List::stream)
+                .sorted(Comparator.comparing(object -> !ObjectScope.outlastsPods(ObjectIds.of(object))))
                 .filter(object -> {
                     ObjectRef ref = ObjectRef.of(object);
                     if (handedOver.contains(ref.id())) {
@@ -161,7 +163,7 @@ public final class ObjectOwnershipTransfer {
     }
 
     public static boolean isShareable(ObjectRef ref) {
-        return ObjectIds.isShareable(ref.id());
+        return ObjectIds.mayBeShared(ref.id());
     }
 
     private static Stream<InventoryEntry> siblings(AppInventory inventory, ComponentKey component) {

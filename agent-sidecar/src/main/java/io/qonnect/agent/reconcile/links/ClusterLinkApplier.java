@@ -15,6 +15,7 @@ import io.qonnect.kb.link.EndpointSliceFinder;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
@@ -33,6 +34,7 @@ public final class ClusterLinkApplier {
     private final MemberClusterApi api;
     private final OwnershipLabeler objectLabels;
     private final AppKey application;
+    private final IstioInspector istio;
 
     /**
      * Every Kubernetes object of the cross-cluster links that may exist, with what was last applied to it; null =
@@ -50,6 +52,7 @@ public final class ClusterLinkApplier {
 
     public ClusterLinkApplier(MemberClusterApi api, OwnershipLabeler objectLabels, AppKey application) {
         this.api = api;
+        this.istio = new IstioInspector(api, InstantSource.system());
         this.objectLabels = objectLabels;
         this.application = application;
     }
@@ -81,7 +84,7 @@ public final class ClusterLinkApplier {
     public void apply(Links links) throws ApiFailure {
         ApiFailure first = null;
         Set<ObjectRef> wanted = new HashSet<>();
-        for (JsonNode object : inServedGroups(links.objects())) {
+        for (JsonNode object : istio.withoutOverridingRules(inServedGroups(links.objects()), application.namespace())) {
             wanted.add(ObjectRef.of(object));
             try {
                 apply(object, links);
@@ -105,6 +108,9 @@ public final class ClusterLinkApplier {
             } else {
                 remove(ref, orphaned);
             }
+        }
+        if (links.dependsOnIstiod()) {
+            istio.requireIstiod();
         }
     }
 

@@ -1,14 +1,18 @@
 package io.qonnect.agent.reconcile.namespace;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.record.Json;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Checks, creates and removes the namespaces of applications. Once a namespace is known to be QONNECT's own, this
@@ -23,6 +27,9 @@ public final class ApplicationNamespaceManager {
 
     private final MemberClusterApi api;
     private final Set<String> seen = Collections.synchronizedSet(new HashSet<>());
+
+    /** The namespaces that an application may have labelled. Others need not be read for a command that wants no labels. */
+    private final Set<String> labelled = ConcurrentHashMap.newKeySet();
 
     public ApplicationNamespaceManager(MemberClusterApi api) {
         this.api = api;
@@ -59,6 +66,9 @@ public final class ApplicationNamespaceManager {
         if (!OwnershipLabeler.isOurs(namespace.get())) {
             return isAllowed(namespace.get()) ? NamespaceState.Open : NamespaceState.Closed;
         }
+        if (InjectionLabels.areManaged(namespace.get())) {
+            labelled.add(name);
+        }
         seen.add(name);
         return NamespaceState.Open;
     }
@@ -80,11 +90,41 @@ public final class ApplicationNamespaceManager {
 
     /** Creates a missing namespace. If somebody else created it in the meantime, it is checked like any other. */
     public void create(String name) throws ApiFailure {
-        if (seen.contains(name) || api.createNamespace(name)) {
+        create(name, Json.mapper().createObjectNode());
+    }
+
+    /** Creates the namespace of a command, with the labels that the command wants. */
+    public void create(Command command) throws ApiFailure {
+        create(command.component().application().namespace(), InjectionLabels.metadata(command));
+    }
+
+    private void create(String name, ObjectNode metadata) throws ApiFailure {
+        if (seen.contains(name) || api.createNamespace(name, metadata)) {
             seen.add(name);
         } else if (checkAccess(name) != NamespaceState.Open) {
             throw new ApiFailure(409, "Conflict", "namespace " + name + " was created by others in the meantime");
         }
+    }
+
+    /** Gives an existing namespace the labels that a command wants. Returns what an administrator must do if the agent may not. */
+    public Optional<String> label(Command command) throws ApiFailure {
+        String name = command.component().application().namespace();
+        if (command.namespaceLabels().isEmpty() && !labelled.contains(name)) {
+            return Optional.empty();
+        }
+        labelled.add(name);
+        Optional<JsonNode> namespace = api.namespace(name);
+        Optional<ObjectNode> patch = namespace.flatMap(live -> InjectionLabels.patch(command, live));
+        if (patch.isEmpty() || !api.hasIstio()) {
+            return Optional.empty();
+        }
+        if (!OwnershipLabeler.isOurs(namespace.orElseThrow())) {
+            return Optional.of(
+                    "namespace " + name + " is not one of QONNECT's, and lacks the labels that the application wants: "
+                            + InjectionLabels.kubectl(command));
+        }
+        api.patchNamespace(name, patch.get());
+        return Optional.empty();
     }
 
     /**
@@ -113,6 +153,7 @@ public final class ApplicationNamespaceManager {
         if ((!forGood && !OwnershipLabeler.hasOriginalLabels(namespace.get())) || !api.holdsOnlyDefaults(name)) {
             return false;
         }
+        labelled.remove(name);
         seen.remove(name);
         api.deleteNamespace(namespace.get());
         return true;

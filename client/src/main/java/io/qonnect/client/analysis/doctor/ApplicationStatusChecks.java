@@ -85,6 +85,12 @@ final class ApplicationStatusChecks {
         Finding finding = Finding.warning(
                 Area.applications, found, risk.kind().remedy(), risk.kind().runbook());
         return switch (risk.kind()) {
+            case ProxyMissing ->
+                Finding.problem(
+                        Area.applications,
+                        found,
+                        risk.kind().remedy(),
+                        risk.kind().runbook());
             case UndeclaredCopy ->
                 finding.withDetail(found)
                         .withFound(component + " also runs in " + ObjectIds.name(risk.object())

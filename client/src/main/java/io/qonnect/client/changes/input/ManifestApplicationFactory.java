@@ -153,9 +153,13 @@ public record ManifestApplicationFactory(
                 .flatMap(ManifestObjects::flat)
                 .filter(kept)
                 .toList();
-        return spec.with(
+        LocatedValue rewritten = spec.with(
                 "components",
                 components.list(List.of(component.with("manifests", manifests.list(namespaces.rewrite(objects))))));
+        return namespaces
+                .meshLabels()
+                .map(labels -> rewritten.with("namespaceLabels", labels))
+                .orElse(rewritten);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.qonnect.client.changes.input;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.client.changes.input.rendering.ManifestObjects;
+import io.qonnect.kb.application.SidecarInjection;
 import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ final class NamespaceRewriter {
     /** Namespaces that occur in Service addresses inside string values. Such strings are not changed. */
     private final Set<String> inTexts = new TreeSet<>();
 
+    private Optional<LocatedValue> meshLabels = Optional.empty();
+
     NamespaceRewriter(String namespace) {
         this.namespace = namespace;
     }
@@ -39,6 +42,11 @@ final class NamespaceRewriter {
         for (LocatedValue object : objects) {
             if (isNamespace(object)) {
                 leftOut.add(object.value().path("metadata").path("name").asText());
+                object.field("metadata")
+                        .flatMap(metadata -> metadata.field("labels"))
+                        .filter(labels -> meshLabels.isEmpty()
+                                || object.value().at("/metadata/name").asText().equals(namespace))
+                        .ifPresent(this::keepMeshLabels);
             } else {
                 foreignNamespace(object)
                         .ifPresent(other -> moved.computeIfAbsent(other, o -> new ArrayList<>())
@@ -51,14 +59,30 @@ final class NamespaceRewriter {
                 .toList();
     }
 
+    private void keepMeshLabels(LocatedValue labels) {
+        LocatedValue kept = labels;
+        for (LocatedValue label : labels.fields()) {
+            if (!SidecarInjection.NAMESPACE_LABELS.contains(label.key())) {
+                kept = kept.without(label.key());
+            }
+        }
+        meshLabels = Optional.of(kept).filter(any -> !any.fields().isEmpty());
+    }
+
+    /** Returns the labels by which a Namespace that was left out asks for Istio's proxy. */
+    Optional<LocatedValue> meshLabels() {
+        return meshLabels;
+    }
+
     /** Returns what was changed, one sentence each. */
     List<String> remarks() {
         List<String> all = new ArrayList<>();
         moved.forEach((other, objects) -> all.add("Namespace " + SafeText.plain(other) + " of " + names(objects)
                 + " becomes " + namespace + ", that of the application; --name NAMESPACE/NAME chooses another."));
         if (!leftOut.isEmpty()) {
-            all.add("Left out: Namespace " + SafeText.plain(String.join(", ", leftOut))
-                    + ", with what it sets. Clusters are given the namespace " + namespace + " by their agents.");
+            all.add("Left out: Namespace " + SafeText.plain(String.join(", ", leftOut)) + ", with what it sets"
+                    + (meshLabels.isPresent() ? " apart from Istio's labels" : "")
+                    + ". Clusters are given the namespace " + namespace + " by their agents.");
         }
         inTexts.forEach(other -> all.add("Some texts name Services in the namespace " + SafeText.plain(other)
                 + ", such as NAME." + SafeText.plain(other) + ".svc. They are not changed."));

@@ -16,9 +16,11 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.LinkReport;
 import io.qonnect.planner.connectivity.CallGraph;
 import io.qonnect.planner.connectivity.ConnectivityDrivers;
+import io.qonnect.planner.connectivity.ProxyPathCheck;
 import io.qonnect.planner.connectivity.ReachabilityCheck;
 import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import io.qonnect.planner.connectivity.driver.NetworkPath;
@@ -112,7 +114,9 @@ record ServiceReachabilityCheck(
         boolean isCalling = caller.state() == CopyState.Serving
                 && (foreign || graph.isKnownToCall(own.name(), service))
                 && (hasDriver(from) || hasDriver(chosen) || (!foreign && forwardsCalls(own, service)));
-        Optional<String> noWay = reachability.whyNoPath(service, from, chosen);
+        Optional<String> unusable = proxyPaths()
+                .whyUnusable(calling.proxyPaths().hasProxy(own.name()), from, service, provider.name(), chosen);
+        Optional<String> noWay = reachability.whyNoPath(service, from, chosen).or(() -> unusable);
         Optional<String> dropped = dropped(provider, chosen, calling, own, from, service);
         String obstacle = noWay.map(why -> "have no way to " + chosen + ": " + why)
                 .or(() -> dropped)
@@ -120,7 +124,8 @@ record ServiceReachabilityCheck(
                 .orElseGet(() -> whyNotDelivered(reachability, service, from, chosen, provider));
         boolean arrives = route == null
                 ? copies.of(provider.name()).containsKey(from)
-                : !(dropped.isPresent() && route.cluster().equals(chosen))
+                : !((dropped.isPresent() || unusable.isPresent())
+                                && route.cluster().equals(chosen))
                         && reachability.whyUnreachable(service, from, route, 1).isEmpty();
         boolean callsFail = isCalling && obstacle != null && !arrives;
         return new Call(caller.component(), from, name, to, way, obstacle, callsFail, unanswered, List.of());
@@ -141,6 +146,19 @@ record ServiceReachabilityCheck(
             return route.cluster();
         }
         return chosen.contains(from) ? from : chosen.get(0);
+    }
+
+    private ProxyPathCheck proxyPaths() {
+        return new ProxyPathCheck(spec, graph, this::proxies, this::network, view::servedApi);
+    }
+
+    private Map<String, Boolean> proxies(String component) {
+        return copies.of(component).values().stream()
+                .filter(copy -> copy.state() == CopyState.Serving)
+                .findFirst()
+                .flatMap(copy -> view.report(copy.cluster(), key.component(component)))
+                .map(ComponentReport::proxies)
+                .orElse(Map.of());
     }
 
     private static String describe(ServiceRoute route) {

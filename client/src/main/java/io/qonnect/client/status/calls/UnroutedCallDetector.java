@@ -251,7 +251,7 @@ public final class UnroutedCallDetector {
         return spec.components().stream()
                 .flatMap(component -> component.manifests().stream()
                         .filter(LinkObjectKind.SERVICE::isKindOf)
-                        .map(manifest -> new ProvidedService(component, manifest)));
+                        .map(manifest -> ProvidedService.of(component, manifest)));
     }
 
     private static String name(AppKey key) {

@@ -22,8 +22,16 @@ public record PlacementRisk(Kind kind, String component, String object, String m
         ClaimElsewhere(
                 RunbookEntry.CLAIM_ELSEWHERE,
                 "Allow both components in one cluster, and publish it again. If the claim is `SameEverywhere`, say so under `spec.claims`."),
-        /** A network policy, disruption budget or autoscaler is not in the cluster of the pods that it applies to. */
+        /** A policy, a traffic rule or an autoscaler is not in the cluster of the pods that it applies to. */
         PolicyElsewhere(RunbookEntry.POLICY_ELSEWHERE, "Publish it again; the object then goes where the pods run."),
+        /** Pods run without the proxy that they ask for, had elsewhere, or need for their access policies. */
+        ProxyMissing(
+                RunbookEntry.PROXY_MISSING,
+                "Ask for the proxy under `spec.namespaceLabels`, check that Istio runs there, and restart the pods."),
+        /** Istio still has the endpoints of a lost cluster. */
+        StaleEndpoints(
+                RunbookEntry.STALE_ENDPOINTS,
+                "If that cluster will not return, delete its remote secret in `istio-system` of the others."),
         /** A cluster outside the declaration of a component with Secrets reports a copy, while the component runs elsewhere. */
         UndeclaredCopy(
                 RunbookEntry.SECRETS_WITHHELD,

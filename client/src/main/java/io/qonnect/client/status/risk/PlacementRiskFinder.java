@@ -11,6 +11,8 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.SharedObjectFinder;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.driver.ClusterNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,20 +54,36 @@ public final class PlacementRiskFinder {
 
     private List<PlacementRisk> find() {
         addSplitClaims();
-        if (!spec.followsUse()) {
-            SharedObjectFinder shared = new SharedObjectFinder(spec.components());
-            for (ComponentSpec component : spec.components()) {
-                String cluster = clusters.get(component.name());
-                if (cluster != null) {
-                    addUnlistedClaims(component.name(), cluster);
-                    shared.missingPolicies(component).forEach(id -> addPolicy(component.name(), cluster, id));
-                }
+        SharedObjectFinder shared = new SharedObjectFinder(spec.components());
+        for (ComponentSpec component : spec.components()) {
+            String cluster = clusters.get(component.name());
+            if (cluster == null) {
+                continue;
             }
+            if (!spec.followsUse()) {
+                addUnlistedClaims(component.name(), cluster);
+            }
+            shared.missingPolicies(component).stream()
+                    .filter(id -> !isCopiedByLinks(id, cluster))
+                    .forEach(id -> addPolicy(component.name(), cluster, id));
         }
+        risks.addAll(new MeshRiskFinder(view, application, spec, decision).find());
         risks.addAll(SecretRiskFinder.of(view, spec, decision));
         DataMoveRisks ofMoves = DataMoveRisks.in(view);
         spec.components().forEach(component -> risks.addAll(ofMoves.of(application, component)));
         return List.copyOf(risks);
+    }
+
+    /** Whether an object is a rule for one of the application's Services, which an Istio driver copies. */
+    private boolean isCopiedByLinks(String id, String cluster) {
+        return ClusterNetwork.unknown(cluster)
+                        .with(view.clusters().get(cluster))
+                        .driver()
+                        .isIstio()
+                && new CallGraph(spec)
+                        .services().stream()
+                                .flatMap(service -> service.mesh().rules().stream())
+                                .anyMatch(rule -> rule.id().equals(id));
     }
 
     private void addSplitClaims() {

@@ -106,6 +106,9 @@ public final class SpecDiffGenerator {
         if (!spec.followsUse() && other != null && other.followsUse() && spec.dependsOnUse()) {
             lines.add("# accepted by an earlier release: placement ignores the claims and policies that pods use");
         }
+        if (other != null && spec.leavesMeshObjects() && !other.leavesMeshObjects()) {
+            lines.add("# accepted by an earlier release: mesh objects stay with the components that list them");
+        }
         lines.addAll(DisplayFormatter.yaml(document).lines().toList());
         return lines;
     }

@@ -4,6 +4,7 @@ import static io.qonnect.admission.fixture.Documents.claim;
 import static io.qonnect.admission.fixture.Documents.component;
 import static io.qonnect.admission.fixture.Documents.deployment;
 import static io.qonnect.admission.fixture.Documents.spec;
+import static io.qonnect.client.analysis.doctor.ExpectedFinding.problem;
 import static io.qonnect.client.analysis.doctor.ExpectedFinding.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,6 +35,7 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.ObjectNote;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.planner.connectivity.MeshFixture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -237,5 +239,22 @@ class ApplicationStatusChecksTest {
 
         assertThat(fixture.complaints())
                 .satisfiesExactly(warning(Area.applications, RunbookEntry.SECRETS_WITHHELD, "details", "fog-energy"));
+    }
+
+    @Test
+    void podsWithoutTheProxyThatTheirPolicyNeedsAreAProblem() {
+        fixture.put(
+                Topics.reports("fog-cost"),
+                Report.API_KEY,
+                Report.of("i", 9, Heartbeat.builder(1000).build(), MeshFixture.istio()));
+        wish(spec("", component("details", "", deployment("details"), MeshFixture.STRICT)));
+        decide(decision("details", "fog-cost"));
+
+        report(available().withProxies(Map.of("Deployment/details", true)));
+        assertThat(fixture.complaints()).isEmpty();
+
+        report(available().withProxies(Map.of("Deployment/details", false)));
+        assertThat(fixture.complaints())
+                .satisfiesExactly(problem(Area.applications, RunbookEntry.PROXY_MISSING, "details", "fog-cost"));
     }
 }

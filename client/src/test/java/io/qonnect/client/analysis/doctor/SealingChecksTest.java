@@ -54,7 +54,7 @@ class SealingChecksTest {
         federation.put(
                 Topics.reports(cluster),
                 Report.HEARTBEAT_KEY,
-                Report.of("i", 5, new Heartbeat(1000, true, false, null, null, true, null, null, key, 0)));
+                Report.of("i", 5, new Heartbeat(1000, true, false, null, null, true, null, null, key, 0, true)));
     }
 
     /** Stores an application with a Secret; a null keyring leaves its value in clear. */

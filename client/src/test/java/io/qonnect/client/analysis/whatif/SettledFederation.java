@@ -297,7 +297,7 @@ public final class SettledFederation {
         PublicSealingKey key = agentKeys.get(cluster);
         return key == null
                 ? Heartbeat.builder(1000).fenceMillis(60_000L).build()
-                : new Heartbeat(1000, true, false, 60_000L, null, true, null, null, key, 0);
+                : new Heartbeat(1000, true, false, 60_000L, null, true, null, null, key, 0, true);
     }
 
     /** Lets all clusters report the same classes. */

@@ -168,4 +168,16 @@ class ManifestApplicationFactoryTest {
                 .map(object -> object.at("/metadata/name").asText())
                 .toList();
     }
+
+    @Test
+    void keepsIstiosLabelsOfANamespace() throws IOException {
+        PreparedApplication shop = make(
+                        null,
+                        CONFIG.formatted(""),
+                        "{apiVersion: v1, kind: Namespace, metadata: {name: prod, labels: {team: a, istio.io/rev: stable}}}")
+                .orElseThrow();
+
+        assertThat(shop.application().spec().components().get(0).namespaceLabels())
+                .isEqualTo(Map.of("istio.io/rev", "stable"));
+    }
 }

@@ -59,7 +59,8 @@ public final class EntryObjectFinder {
         return names;
     }
 
-    private static Stream<String> backends(JsonNode entry) {
+    /** Returns the names of the Services to which one entry object or route sends calls. */
+    public static Stream<String> backends(JsonNode entry) {
         JsonNode spec = entry.path("spec");
         if (group(entry).isEmpty()) {
             return Stream.of(name(entry));

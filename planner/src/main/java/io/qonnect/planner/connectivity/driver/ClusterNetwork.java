@@ -12,12 +12,17 @@ import org.jspecify.annotations.Nullable;
  * The network settings that determine how a cluster and other clusters can call each other.
  *
  * @param gateway host or IP address at which other clusters reach its services; null = none
+ * @param earlierAgent whether the agent is known to lack {@code Heartbeat.takesMeshLinks}
  */
 public record ClusterNetwork(
-        String cluster, @Nullable String gateway, Connectivity connectivity, List<AddressRange> podRanges) {
+        String cluster,
+        @Nullable String gateway,
+        Connectivity connectivity,
+        List<AddressRange> podRanges,
+        boolean earlierAgent) {
     /** Returns the network of a cluster of which nothing is known. */
     public static ClusterNetwork unknown(String cluster) {
-        return new ClusterNetwork(cluster, null, Connectivity.NONE, List.of());
+        return new ClusterNetwork(cluster, null, Connectivity.NONE, List.of(), false);
     }
 
     /** Returns the network as a registration declares it. */
@@ -38,7 +43,7 @@ public record ClusterNetwork(
         }
         String address = declared.gatewayAddress();
         return new ClusterNetwork(
-                cluster, address == null ? gateway : address, declared.connectivityOrNone(), podRanges);
+                cluster, address == null ? gateway : address, declared.connectivityOrNone(), podRanges, earlierAgent);
     }
 
     public ConnectivityDriverType driver() {
@@ -46,7 +51,11 @@ public record ClusterNetwork(
     }
 
     public ClusterNetwork withPodRanges(List<AddressRange> ranges) {
-        return new ClusterNetwork(cluster, gateway, connectivity, ranges);
+        return new ClusterNetwork(cluster, gateway, connectivity, ranges, earlierAgent);
+    }
+
+    public ClusterNetwork withEarlierAgent(boolean earlier) {
+        return new ClusterNetwork(cluster, gateway, connectivity, podRanges, earlier);
     }
 
     /** Whether a pod's address in the other cluster leads to that pod, and not to one in this cluster. */
@@ -64,5 +73,12 @@ public record ClusterNetwork(
                                 .map(range -> own.text() + " and " + range.text()))
                         .findFirst()
                 : Optional.empty();
+    }
+
+    /** Whether both clusters declare networks, and these differ. */
+    public boolean isKnownApartFrom(ClusterNetwork other) {
+        return connectivity.network() != null
+                && other.connectivity.network() != null
+                && !connectivity.sharesNetworkWith(other.connectivity);
     }
 }

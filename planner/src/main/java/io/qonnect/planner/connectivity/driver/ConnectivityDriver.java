@@ -7,8 +7,7 @@ import java.util.Set;
 
 /**
  * Renders the Kubernetes objects that carry calls from one cluster to a Service in another. Which copy receives the
- * calls is decided elsewhere, independently of the driver. Two clusters are connected only if they have the same
- * driver.
+ * calls is decided elsewhere, independently of the driver.
  */
 public interface ConnectivityDriver {
     String NEEDS_ONE_NETWORK = "a headless Service needs both clusters in one network";

@@ -15,7 +15,7 @@ public enum NetworkPath {
     NODE_PORTS("node ports"),
     LOAD_BALANCER("load balancer"),
     GATEWAY("east-west gateway"),
-    MESH("Istio's mesh"),
+    MESH(ServiceRoute.MESH),
     CLUSTER_SET("cluster set");
 
     private final String text;
@@ -48,12 +48,15 @@ public enum NetworkPath {
 
     /**
      * Returns the endpoints that callers use on this path. For node ports, the target cluster's gateway address
-     * replaces the node addresses if it is an IP address. Invalid and loopback addresses are dropped, because the
+     * replaces the node addresses if it is an IP address and not Istio's. Invalid and loopback addresses are dropped, because the
      * report comes from another cluster and is not trusted.
      */
     public List<Endpoint> endpoints(ServiceEndpoints reported, ClusterNetwork to) {
         String gateway = to.gateway();
-        boolean translated = this == NODE_PORTS && gateway != null && IpAddressParser.isRemoteAddress(gateway);
+        boolean translated = this == NODE_PORTS
+                && !to.driver().isIstio()
+                && gateway != null
+                && IpAddressParser.isRemoteAddress(gateway);
         return (isExposed() ? reported.exposed() : reported.pods())
                 .stream()
                         .map(endpoint -> translated && gateway != null ? endpoint.at(gateway) : endpoint)

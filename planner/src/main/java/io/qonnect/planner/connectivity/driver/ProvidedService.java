@@ -15,10 +15,15 @@ import java.util.function.Predicate;
  *
  * @param manifest the Service as the application spec has it
  */
-public record ProvidedService(ComponentSpec component, JsonNode manifest) {
+public record ProvidedService(ComponentSpec component, JsonNode manifest, MeshUse mesh) {
     private static final String SUFFIX = "-qonnect";
     private static final int MAX_NAME = 63;
     private static final int HASH_LENGTH = 8;
+
+    /** Returns a Service without regard to a mesh. */
+    public static ProvidedService of(ComponentSpec component, JsonNode manifest) {
+        return new ProvidedService(component, manifest, MeshUse.NONE);
+    }
 
     public String name() {
         return manifest.at("/metadata/name").asText();

@@ -14,18 +14,23 @@ import io.qonnect.planner.connectivity.driver.ExportedServiceRenderer;
 import io.qonnect.planner.connectivity.driver.NetworkPath;
 import io.qonnect.planner.connectivity.driver.ProvidedService;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
+import io.qonnect.planner.connectivity.service.ServiceDriver;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Connects clusters by creating, in the caller's cluster, an Istio WorkloadEntry for each called pod. For a pod in
  * another network, the WorkloadEntry makes istiod route through that network's east-west gateway. No istiod needs
  * access to another cluster.
+ *
+ * @param findsEndpoints whether this cluster's istiod reads other clusters with remote secrets. Between two such clusters, a ServiceExport takes the place of the WorkloadEntries
  */
-public final class IstioDriver implements ConnectivityDriver {
+public record IstioDriver(boolean findsEndpoints) implements ConnectivityDriver {
     /** The port on which east-west gateways pass mutual TLS through. */
     public static final int GATEWAY_PORT = 15443;
 
@@ -33,16 +38,28 @@ public final class IstioDriver implements ConnectivityDriver {
      * Prefix of the labels that describe a pod's location. For a WorkloadEntry, Istio derives them from the object's
      * own fields.
      */
-    private static final String TOPOLOGY = "topology.istio.io/";
+    static final String TOPOLOGY = "topology.istio.io/";
+
+    static final String TLS_MODE = "security.istio.io/tlsMode";
+
+    /** The weight of the called pods behind a stand-in. It keeps local callers away from the entries of {@link #gatewayEntries}. */
+    private static final int TARGET_WEIGHT = 10_000;
 
     @Override
     public Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to) {
-        if (from.connectivity().sharesNetworkWith(to.connectivity())) {
-            return Optional.of(NetworkPath.PODS).filter(path -> from.reachesPodsOf(to));
+        if (findsEndpoints && from.driver() == to.driver()) {
+            return Optional.of(NetworkPath.MESH);
         }
-        return to.gateway() != null && to.connectivity().network() != null
-                ? Optional.of(NetworkPath.GATEWAY)
-                : Optional.empty();
+        boolean behindGateway = to.driver().isIstio()
+                && to.gateway() != null
+                && to.connectivity().network() != null
+                && !from.connectivity().sharesNetworkWith(to.connectivity());
+        return behindGateway ? Optional.of(NetworkPath.GATEWAY) : NetworkPath.plain(from, to);
+    }
+
+    /** Whether proxies know the identities and labels of the pods that they call over a path. Istio selects no WorkloadEntries for a headless Service. */
+    public static boolean isInMesh(ProvidedService service, NetworkPath way, ClusterNetwork to) {
+        return way == NetworkPath.MESH || (to.driver().isIstio() && !way.isExposed() && !service.isHeadless());
     }
 
     @Override
@@ -50,25 +67,58 @@ public final class IstioDriver implements ConnectivityDriver {
             ProvidedService service, ClusterNetwork localNetwork, Set<NetworkPath> ways, boolean wanted) {
         ObjectNode export = ExportedServiceRenderer.service(service, localNetwork, ways);
         export.withObject("/metadata/labels").put(Links.WITH_IDENTITIES, "true");
-        return List.of(export);
+        if (!wanted) {
+            export.withObject("/metadata/labels").put(LinkLabels.STANDBY, "true");
+        }
+        return Stream.concat(
+                        Stream.of(export),
+                        findsEndpoints && wanted
+                                ? ExportedServiceRenderer.serviceExport(service).stream()
+                                : Stream.empty())
+                .toList();
     }
 
     @Override
     public List<ObjectNode> callerObjects(List<ServiceLink> links) {
-        Set<ObjectNode> objects =
-                new LinkedHashSet<>(DestinationRuleRenderer.of(links.get(0).service()));
+        Set<ObjectNode> objects = new LinkedHashSet<>();
+        List<ServiceLink> plain = new ArrayList<>();
         for (ServiceLink link : links) {
+            if (link.way() == NetworkPath.MESH || (findsEndpoints && link.way() == NetworkPath.LOCAL)) {
+                continue;
+            }
+            if (!isInMesh(link.service(), link.way(), link.to())) {
+                plain.add(link);
+                continue;
+            }
             if (link.way() == NetworkPath.GATEWAY) {
                 objects.add(gateway(link));
             }
             link.endpoints().forEach(endpoint -> objects.add(entry(link, endpoint)));
         }
+        objects.addAll(ServiceDriver.slices(plain, false));
         return List.copyOf(objects);
+    }
+
+    /** Returns entries for the pods of a replaced copy, through which the east-west gateway still reaches them. The gateway sees only its own network. */
+    public static List<ObjectNode> gatewayEntries(ServiceLink local) {
+        return local.endpoints().stream()
+                .map(endpoint -> entry(local, endpoint))
+                .toList();
+    }
+
+    /** Gives the WorkloadEntries among some objects nearly all calls. */
+    public static void prefer(List<ObjectNode> objects) {
+        objects.stream()
+                .filter(LinkObjectKind.WORKLOAD_ENTRY::isKindOf)
+                .forEach(entry -> entry.withObject("/spec").put("weight", TARGET_WEIGHT));
     }
 
     @Override
     public Optional<String> whyNotHeadless(ClusterNetwork from, ClusterNetwork to, NetworkPath networkPath) {
-        return Optional.of("Istio selects no WorkloadEntries for a headless Service; call a Service with a ClusterIP");
+        // Istio sends such calls straight to the pod's address, never through a gateway
+        boolean oneNetwork =
+                networkPath == NetworkPath.PODS || (networkPath == NetworkPath.MESH && !from.isKnownApartFrom(to));
+        return oneNetwork ? Optional.empty() : Optional.of(NEEDS_ONE_NETWORK);
     }
 
     /**
@@ -99,7 +149,7 @@ public final class IstioDriver implements ConnectivityDriver {
             }
         }
         if (endpoint.identity() != null) {
-            labels.put("security.istio.io/tlsMode", "istio");
+            labels.put(TLS_MODE, "istio");
             spec.put("serviceAccount", endpoint.identity());
         }
         if (link.way() == NetworkPath.GATEWAY) {

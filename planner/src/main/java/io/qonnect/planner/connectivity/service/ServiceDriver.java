@@ -48,12 +48,21 @@ public final class ServiceDriver implements ConnectivityDriver {
         return List.of(export);
     }
 
+    @Override
+    public List<ObjectNode> callerObjects(List<ServiceLink> links) {
+        return slices(links, false);
+    }
+
     /**
      * Returns the caller's EndpointSlices. Their names do not depend on the addresses, so that a single write replaces
      * the old addresses with the new ones.
+     *
+     * @param hidden whether only callers without a proxy use the slices. These have other names, since istiod keeps the endpoints of a slice that becomes hidden
      */
-    @Override
-    public List<ObjectNode> callerObjects(List<ServiceLink> links) {
+    public static List<ObjectNode> slices(List<ServiceLink> links, boolean hidden) {
+        if (links.isEmpty()) {
+            return List.of();
+        }
         ProvidedService service = links.get(0).service();
         Map<Group, Set<Endpoint>> groups = new TreeMap<>(Comparator.comparing(Group::family)
                 .thenComparing(group -> group.ports().toString())
@@ -72,7 +81,7 @@ public final class ServiceDriver implements ConnectivityDriver {
             List<Endpoint> endpoints = List.copyOf(members);
             for (int from = 0; from < endpoints.size(); from += SLICE_SIZE) {
                 int to = Math.min(endpoints.size(), from + SLICE_SIZE);
-                slices.add(slice(service, slices.size(), group, endpoints.subList(from, to)));
+                slices.add(slice(service, slices.size(), group, endpoints.subList(from, to), hidden));
             }
         });
         return slices;
@@ -99,13 +108,18 @@ public final class ServiceDriver implements ConnectivityDriver {
         return ports;
     }
 
-    private static ObjectNode slice(ProvidedService service, int number, Group group, List<Endpoint> endpoints) {
+    private static ObjectNode slice(
+            ProvidedService service, int number, Group group, List<Endpoint> endpoints, boolean hidden) {
         // the address type of a slice is immutable, so the name includes it
-        String name = service.linkName() + "-" + group.family().toLowerCase(Locale.ROOT) + "-" + number;
+        String name = service.linkName() + (hidden ? "-plain-" : "-")
+                + group.family().toLowerCase(Locale.ROOT) + "-" + number;
         ObjectNode slice = service.object(LinkObjectKind.ENDPOINT_SLICE, name).put("addressType", group.family());
         ObjectNode labels = slice.withObject("/metadata/labels")
                 .put(LinkLabels.SERVICE_NAME, service.name())
                 .put(LinkLabels.MANAGED_BY, "qonnect.io");
+        if (hidden) {
+            labels.put(LinkLabels.HIDDEN_FROM_ISTIO, service.linkName());
+        }
         if (group.balanced()) {
             labels.put(LinkLabels.TO_LOAD_BALANCER, "true");
         }

@@ -41,8 +41,7 @@ public final class ObjectOwnershipTracker {
         before = Map.copyOf(entries);
         for (ComponentSpec component :
                 input.wish().wanted().map(ApplicationSpec::components).orElse(List.of())) {
-            Set<String> ids = ObjectIds.listedBy(component);
-            ids.addAll(component.shared());
+            Set<String> ids = ObjectIds.recordedFor(component);
             input.claims().unlisted(component.name()).forEach(unlistedClaims::add);
             wantedByComponent.put(component.name(), List.copyOf(ids));
             ids.forEach(id -> componentsByObject

@@ -14,8 +14,7 @@ import java.util.Set;
  */
 public record SlotVersion(long generation, ApplicationSpec application, ComponentSpec component, List<String> objects) {
     public static SlotVersion of(long generation, ApplicationSpec application, ComponentSpec component) {
-        Set<String> ids = ObjectIds.listedBy(component);
-        ids.addAll(component.shared());
+        Set<String> ids = ObjectIds.recordedFor(component);
         return new SlotVersion(generation, application, component, List.copyOf(ids));
     }
 }

@@ -68,6 +68,7 @@ public final class CallReadiness {
                                 || (ComponentData.hasData(draft, old) && RecentState.mayStillServe(draft, old))))
                 .flatMap(old -> Stream.of(
                                 RecentState.missingAddress(draft, old, copy).stream(),
+                                MeshPlacement.lostProxy(draft, copy).stream(),
                                 readiness.missingCallers(old),
                                 readiness.missingProviders(old))
                         .flatMap(reasons -> reasons));
@@ -171,7 +172,15 @@ public final class CallReadiness {
         Optional<String> why = service.flatMap(
                 one -> reachability.whyUnreachable(one, from, successor.cluster, serving(old.component)));
         if (route.cluster().equals(old.cluster)) {
-            return Optional.of(calls(from, route.service(), why.orElseGet(() -> reachability.notApplied(from))));
+            return Optional.of(calls(
+                    from,
+                    route.service(),
+                    why.orElseGet(() -> reachability.notApplied(
+                            reachability
+                                            .endpoints(successor.cluster, route.service())
+                                            .standby()
+                                    ? successor.cluster
+                                    : from))));
         }
         return service.filter(one -> route.cluster().equals(successor.cluster) && wasReachable(one, from, old.cluster))
                 .flatMap(one -> reachability.whyUnreachable(one, from, route, serving(old.component)))

@@ -109,7 +109,7 @@ public final class EntryReachabilityCheck {
         return services.stream()
                 .filter(service -> ConnectivityDrivers.pathBetween(caller, provider, service)
                         .isEmpty())
-                .map(service -> ConnectivityDrivers.whyNoPath(caller, provider))
+                .map(service -> ConnectivityDrivers.whyNoPath(caller, provider, service))
                 .findFirst()
                 .or(() -> whyLocal.filter(why -> !from.equals(to) && !services.isEmpty()));
     }

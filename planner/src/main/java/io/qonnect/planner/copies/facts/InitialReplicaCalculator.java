@@ -1,7 +1,7 @@
 package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.PodPolicyMatcher;
+import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Slot;
@@ -38,8 +38,7 @@ public final class InitialReplicaCalculator {
     }
 
     private static boolean hasAutoscaler(ComponentSpec component) {
-        return count(component, AUTOSCALERS) > 0
-                || component.shared().stream().anyMatch(PodPolicyMatcher::isAutoscaler);
+        return count(component, AUTOSCALERS) > 0 || component.shared().stream().anyMatch(ObjectScope::isAutoscaler);
     }
 
     private static long count(ComponentSpec component, Set<String> kinds) {

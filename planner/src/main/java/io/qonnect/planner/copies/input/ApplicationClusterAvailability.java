@@ -1,6 +1,7 @@
 package io.qonnect.planner.copies.input;
 
 import io.qonnect.demand.nodes.PodSet;
+import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.camel.CamelManifestInspector;
 import io.qonnect.kb.cluster.ClusterClasses;
@@ -14,6 +15,7 @@ import io.qonnect.planner.needs.ComponentRequirementCheck;
 import io.qonnect.planner.selection.ClusterAvailability;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.qos.explain.RejectionKind;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,8 @@ public record ApplicationClusterAvailability(
         PlanningContext facts,
         SecretClearance secrets,
         ComponentPods componentPods,
-        Map<String, String> homes)
+        Map<String, String> homes,
+        Optional<ApplicationSpec> spec)
         implements ClusterAvailability {
     private static final String NO_WATCHDOG = RejectionKind.NO_WATCHDOG.code();
 
@@ -41,7 +44,8 @@ public record ApplicationClusterAvailability(
                 input.facts(),
                 input.secrets(),
                 input.pods(),
-                Optional.ofNullable(input.current()).map(Decision::homes).orElse(Map.of()));
+                Optional.ofNullable(input.current()).map(Decision::homes).orElse(Map.of()),
+                input.wish().wanted());
     }
 
     @Override
@@ -57,7 +61,13 @@ public record ApplicationClusterAvailability(
     public @Nullable ExclusionReason missingRequirement(String cluster, ComponentSpec component) {
         ServedApi api = facts.servedApi(cluster);
         ExclusionReason missingRequirement = ComponentRequirementCheck.missingRequirement(
-                component, application.namespace(), cluster, api, facts::hasOperatorAnywhere);
+                component,
+                spec.map(wanted -> ComponentRequirementCheck.neededShared(wanted, component, api))
+                        .orElse(List.of()),
+                application.namespace(),
+                cluster,
+                api,
+                facts::hasOperatorAnywhere);
         if (missingRequirement == null) {
             missingRequirement = missingClass(cluster, component).orElse(null);
         }

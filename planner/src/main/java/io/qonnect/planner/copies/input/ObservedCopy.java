@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param recent what the reports on all commands showed lately
  * @param data the data of a component with {@code data} in the cluster; null = none
  * @param boundClaims the claims that have a volume, by name
+ * @param proxies whether the ready pods have Istio's proxy, by workload
  */
 public record ObservedCopy(
         Stamp stamp,
@@ -52,7 +53,8 @@ public record ObservedCopy(
         CopyHistory history,
         RecentReports recent,
         @Nullable DataReport data,
-        Map<String, ClaimIdentity> boundClaims) {
+        Map<String, ClaimIdentity> boundClaims,
+        Map<String, Boolean> proxies) {
     /**
      * Whether the agent has started to apply the command. A report of AlreadyExists does not count: it comes from an
      * older agent that cannot transfer objects.

@@ -1,9 +1,11 @@
 package io.qonnect.testbed.command.demo;
 
+import io.qonnect.testbed.federation.IstioMesh;
 import io.qonnect.testbed.traffic.TrafficGenerator;
 import io.qonnect.testbed.traffic.TrafficSummary;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Requests Bookinfo's productpage ten times a second, each time over a new connection. */
@@ -13,19 +15,28 @@ final class BookinfoTrafficGenerator implements SimulatedUsers {
     private static final int MAX_REPORTED_FAILURES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final String dns;
+    private final Supplier<TrafficGenerator> starter;
     private @Nullable TrafficGenerator traffic;
 
+    private BookinfoTrafficGenerator(Supplier<TrafficGenerator> starter) {
+        this.starter = starter;
+    }
+
     /** Creates a generator that resolves the page's host name at the DNS server with the given address. */
-    BookinfoTrafficGenerator(String dns) {
-        this.dns = dns;
+    static BookinfoTrafficGenerator byName(String dns) {
+        return new BookinfoTrafficGenerator(() -> TrafficGenerator.start(
+                dns, "productpage.bookinfo.svc.clusterset.local", PORT, "/productpage", PER_SECOND));
+    }
+
+    static BookinfoTrafficGenerator throughGateway(IstioMesh mesh) {
+        return new BookinfoTrafficGenerator(() ->
+                TrafficGenerator.at(mesh.ingressAddress("bookinfo"), "bookinfo.test", 80, "/productpage", PER_SECOND));
     }
 
     @Override
     public void begin() {
         if (traffic == null) {
-            traffic = TrafficGenerator.start(
-                    dns, "productpage.bookinfo.svc.clusterset.local", PORT, "/productpage", PER_SECOND);
+            traffic = starter.get();
             traffic.awaitAnswer(TIMEOUT);
         }
     }

@@ -70,7 +70,7 @@ final class ClusterInspector {
                 }
             }
         });
-        if (!workloads.deployments().containsValue(name)) {
+        if (!workloads.contains(name)) {
             problems.add(name + " on " + cluster + " belongs to no component");
         }
         if (deployment.toString().contains("${")) {

@@ -13,11 +13,13 @@ import io.qonnect.testbed.command.demo.sensors.SensorsScenario;
 import io.qonnect.testbed.command.federation.CamelKFlag;
 import io.qonnect.testbed.command.federation.FederationFaultInjector;
 import io.qonnect.testbed.command.federation.FederationFlags;
+import io.qonnect.testbed.command.federation.IstioFlag;
 import io.qonnect.testbed.command.federation.PodAccessHint;
 import io.qonnect.testbed.command.federation.ReportFileWriter;
 import io.qonnect.testbed.command.federation.TemporaryFederation;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
+import io.qonnect.testbed.federation.IstioMesh;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -62,11 +64,17 @@ public final class DemoCommand extends TestbedCommand.Demo {
     @Mixin
     CamelKFlag camelK = new CamelKFlag();
 
+    @Mixin
+    IstioFlag istio = new IstioFlag();
+
     @Override
     public Integer call() throws InterruptedException {
         Console console = console();
         flags.atLeast(flags.hasRealClusters() ? 3 : STANDARD_CLUSTER_COUNT, 2);
         boolean withCamelK = camelK.isSet(flags);
+        if (istio.layout(flags).isPresent() && withCamelK) {
+            throw RequestFailed.usage("--istio and --camel-k are two demonstrations. Give one of them.");
+        }
         ReportFileWriter.check(report);
         return withCamelK ? sensors(console) : bookinfo(console);
     }
@@ -95,9 +103,11 @@ public final class DemoCommand extends TestbedCommand.Demo {
     private int bookinfo(Console console) throws InterruptedException {
         // The standard example binds components to a tier (cloud, fog or edge). In a small federation a tier may have
         // only one cluster, which leaves nowhere to move, so use the example that allows any tier.
-        String example = flags.members() < STANDARD_CLUSTER_COUNT
-                ? "examples/bookinfo/application-anywhere.yaml"
-                : "examples/bookinfo";
+        String example = istio.layout(flags).isPresent()
+                ? "examples/istio"
+                : flags.members() < STANDARD_CLUSTER_COUNT
+                        ? "examples/bookinfo/application-anywhere.yaml"
+                        : "examples/bookinfo";
         Application application = ApplicationFileReader.read(
                         Distribution.find().home().resolve(example))
                 .orElseThrow()
@@ -114,10 +124,7 @@ public final class DemoCommand extends TestbedCommand.Demo {
                         FederationFaultInjector.target(temporary.federation()),
                         new FederationFaultInjector(temporary.federation()),
                         application,
-                        flags.hasRealClusters()
-                                ? new BookinfoTrafficGenerator(
-                                        temporary.federation().real().dns())
-                                : SimulatedUsers.NONE,
+                        prepareUsers(temporary.federation(), console),
                         narrator)) {
             serveIfKept(console, temporary);
             List<StepResult> results = narrator.narrate(scenario);
@@ -141,6 +148,22 @@ public final class DemoCommand extends TestbedCommand.Demo {
             }
             end(console, temporary, scenario.ok());
             return scenario.ok() ? ExitCode.OK : ExitCode.NOT_ACCEPTED;
+        }
+    }
+
+    /** Returns the users of the product page. With {@code --istio}, first installs the mesh through whose gateway they come. */
+    private SimulatedUsers prepareUsers(Federation federation, Console console) {
+        if (!flags.hasRealClusters()) {
+            return SimulatedUsers.NONE;
+        }
+        try {
+            return istio.layout(flags)
+                    .map(layout -> IstioMesh.install(federation, layout, line -> console.message("  " + line)))
+                    .map(BookinfoTrafficGenerator::throughGateway)
+                    .orElseGet(() ->
+                            BookinfoTrafficGenerator.byName(federation.real().dns()));
+        } catch (TestbedException failed) {
+            throw RequestFailed.notAccepted("Istio could not be installed: " + failed.getMessage());
         }
     }
 

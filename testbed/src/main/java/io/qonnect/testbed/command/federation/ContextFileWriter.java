@@ -20,7 +20,13 @@ final class ContextFileWriter {
 
     /** Writes the federation's addresses, kubeconfig paths and process ids as JSON, replacing the file atomically. */
     static void write(
-            Path file, String name, FederationOptions options, String sources, boolean camelK, Federation federation) {
+            Path file,
+            String name,
+            FederationOptions options,
+            String sources,
+            boolean camelK,
+            String istio,
+            Federation federation) {
         Map<String, Object> content = new LinkedHashMap<>();
         content.put("name", name);
         content.put("bootstrapServers", federation.bootstrapServers());
@@ -48,6 +54,9 @@ final class ContextFileWriter {
         }
         if (!sources.isEmpty()) {
             content.put("signals", sources);
+        }
+        if (!istio.isEmpty()) {
+            content.put("istio", istio);
         }
         if (camelK) {
             content.put("camelK", true);

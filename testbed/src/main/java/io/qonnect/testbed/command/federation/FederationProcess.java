@@ -8,7 +8,9 @@ import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.federation.FederationOptions;
+import io.qonnect.testbed.federation.IstioMesh;
 import io.qonnect.testbed.federation.LocalHubCluster;
+import io.qonnect.testbed.federation.MeshLayout;
 import io.qonnect.testbed.federation.ProcessSupervisor;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The arguments are, in order: context name, folder, members, leads, profile, cluster kind, whether to start the
  * watchdog, whether to serve metrics, the file of sources or an empty text, whether to add Camel K, whether to start
- * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds, to require declared labels, to seal, and to move data.
+ * the gateway, whether to start a hub, Streams instances, servers, whether to estimate clouds, to require declared labels, to seal, and to move data, and the layout of the mesh or an empty text.
  * The folder says which example to start, if any: see {@link ExampleMark}.
  */
 public final class FederationProcess {
@@ -47,6 +49,7 @@ public final class FederationProcess {
     private final boolean gateway;
     private final boolean hub;
     private final boolean data;
+    private final String istio;
     private final Optional<ExampleWorld> example;
     private final CountDownLatch ending = new CountDownLatch(1);
     private volatile boolean running;
@@ -57,24 +60,17 @@ public final class FederationProcess {
      */
     private @Nullable FileChannel lock;
 
-    private FederationProcess(
-            String name,
-            FederationOptions options,
-            boolean watchdog,
-            String sources,
-            boolean camelK,
-            boolean gateway,
-            boolean hub,
-            boolean data) {
-        this.name = name;
+    private FederationProcess(String[] args, FederationOptions options) {
+        this.name = args[0];
         this.file = options.folder().resolve("context.json");
         this.options = options;
-        this.watchdog = watchdog;
-        this.sources = sources;
-        this.camelK = camelK;
-        this.gateway = gateway;
-        this.hub = hub;
-        this.data = data;
+        this.watchdog = Boolean.parseBoolean(args[6]);
+        this.sources = args[8];
+        this.camelK = Boolean.parseBoolean(args[9]);
+        this.gateway = Boolean.parseBoolean(args[10]);
+        this.hub = Boolean.parseBoolean(args[11]);
+        this.data = Boolean.parseBoolean(args[17]);
+        this.istio = args[18];
         this.example = ExampleMark.read(options.folder()).map(ExampleWorld::named);
     }
 
@@ -91,16 +87,7 @@ public final class FederationProcess {
                 .withProfile(args[4])
                 .withClusterKind(ClusterKind.valueOf(args[5]))
                 .withMetrics(Boolean.parseBoolean(args[7]));
-        new FederationProcess(
-                        args[0],
-                        options,
-                        Boolean.parseBoolean(args[6]),
-                        args[8],
-                        Boolean.parseBoolean(args[9]),
-                        Boolean.parseBoolean(args[10]),
-                        Boolean.parseBoolean(args[11]),
-                        Boolean.parseBoolean(args[17]))
-                .run();
+        new FederationProcess(args, options).run();
     }
 
     private void run() throws InterruptedException {
@@ -181,6 +168,9 @@ public final class FederationProcess {
             if (data) {
                 federation.enableDataMoves(Distribution.find(), FederationProcess::printLine);
             }
+            if (!istio.isEmpty()) {
+                IstioMesh.install(federation, MeshLayout.valueOf(istio), FederationProcess::printLine);
+            }
             if (camelK) {
                 federation.real().installCamelK(federation.bootstrapServers(), FederationProcess::printLine);
             }
@@ -217,7 +207,7 @@ public final class FederationProcess {
      * after the start and after each restart of a process. Synchronized, because restarts may overlap.
      */
     private synchronized void writeContext(Federation federation) {
-        ContextFileWriter.write(file, name, options, sources, camelK, federation);
+        ContextFileWriter.write(file, name, options, sources, camelK, istio, federation);
     }
 
     /** Stops restarting dead processes, then ends the federation. */

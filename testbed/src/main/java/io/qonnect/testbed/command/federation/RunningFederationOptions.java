@@ -48,6 +48,7 @@ public record RunningFederationOptions(FederationContext context) {
         options.put("--streams", Long.toString(parts("streams-")));
         options.put("--servers", Long.toString(parts("broker")));
         options.put("--example", context.content().path("example").asText());
+        options.put("--istio", context.content().path("istio").asText());
         options.put("--profile", context.text("profile"));
         options.put("--signals", context.content().path("signals").asText());
         options.put(

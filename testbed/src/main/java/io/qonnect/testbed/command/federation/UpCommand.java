@@ -24,8 +24,10 @@ import io.qonnect.testbed.federation.DataMoveInstaller;
 import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.federation.FederationOptions;
 import io.qonnect.testbed.federation.LocalGateway;
+import io.qonnect.testbed.federation.MeshLayout;
 import io.qonnect.testbed.federation.RealClusterImages;
 import io.qonnect.testbed.images.CamelImages;
+import io.qonnect.testbed.images.IstioImages;
 import io.qonnect.testbed.process.JvmCommand;
 import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.BufferedReader;
@@ -115,6 +117,9 @@ public final class UpCommand extends TestbedCommand.Up {
 
     @Mixin
     CamelKFlag camelK = new CamelKFlag();
+
+    @Mixin
+    IstioFlag istio = new IstioFlag();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -272,6 +277,9 @@ public final class UpCommand extends TestbedCommand.Up {
             if (data) {
                 DataMoveInstaller.buildImages(Distribution.find(), line -> spinner.printLine("  " + line));
             }
+            if (istio.layout(flags).isPresent()) {
+                IstioImages.build(line -> spinner.printLine("  " + line));
+            }
             if (withCamelK) {
                 new CamelImages(line -> spinner.printLine("  " + line))
                         .programs()
@@ -314,7 +322,8 @@ public final class UpCommand extends TestbedCommand.Up {
                 Boolean.toString(requireDeclaredLabels),
                 // the data of an earlier run that sealed opens only with its keys
                 Boolean.toString(sealing || Files.exists(options.keysFile())),
-                Boolean.toString(data)));
+                Boolean.toString(data),
+                istio.layout(flags).map(MeshLayout::name).orElse("")));
         return new ProcessBuilder(command)
                 .redirectOutput(log.toFile())
                 .redirectErrorStream(true)

@@ -155,7 +155,8 @@ final class SimReportDisturbances {
                         truth.providers(),
                         truth.data(),
                         truth.paused(),
-                        Map.of())
+                        Map.of(),
+                        truth.proxies())
                 .withWork(new BatchJobStatus(work.schedules(), ofCronJobs));
     }
 }

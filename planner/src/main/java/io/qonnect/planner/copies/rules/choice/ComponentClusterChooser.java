@@ -18,6 +18,7 @@ import io.qonnect.planner.copies.facts.CurrentCopyFinder;
 import io.qonnect.planner.copies.facts.Entries;
 import io.qonnect.planner.copies.facts.EntryReachabilityCheck;
 import io.qonnect.planner.copies.facts.Fences;
+import io.qonnect.planner.copies.facts.MeshPlacement;
 import io.qonnect.planner.copies.facts.MoveHold;
 import io.qonnect.planner.copies.facts.SharedClaims;
 import io.qonnect.planner.copies.facts.SlotConnections;
@@ -110,7 +111,8 @@ final class ComponentClusterChooser {
                 draft,
                 component,
                 only == null
-                        ? openTo(slot, present, SharedClaims.fitting(draft, sheet, all))
+                        ? MeshPlacement.usable(
+                                draft, sheet, present, openTo(slot, present, SharedClaims.fitting(draft, sheet, all)))
                         : CandidateFilter.restrictTo(only, all));
         if (present == null && Fences.isMoveInProgress(draft, component, scores)) {
             draft.clearPending(slot);

@@ -15,6 +15,7 @@ import io.qonnect.planner.copies.facts.CallReadiness;
 import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.CopyJobs;
 import io.qonnect.planner.copies.facts.DataMoves;
+import io.qonnect.planner.copies.facts.MeshPlacement;
 import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.facts.StuckCopyDetector;
 import io.qonnect.planner.copies.input.ObservedCopy;
@@ -40,6 +41,7 @@ public final class CopyDeadlineRule {
                 flappingFailure(draft, before)
                         .or(() -> late(draft, before))
                         .or(() -> StuckCopyDetector.failureOf(draft, copy))
+                        .or(() -> lostProxy(draft, copy, before))
                         .ifPresentOrElse(
                                 failure -> recordFailedStart(draft, copy, failure),
                                 () -> checkPaths(draft, copy, before));
@@ -151,6 +153,14 @@ public final class CopyDeadlineRule {
             draft.triggers.wakeAt(Math.min(over, now + draft.input.limits().progressDeadline()));
         }
         return now >= over;
+    }
+
+    /** Gives a move up as soon as a pod runs without its proxy, since that pod answers anybody. */
+    private static Optional<Failure> lostProxy(DecisionDraft draft, CopyDraft copy, Copy before) {
+        return isOutdated(draft, before) || !draft.isConfirmed(copy)
+                ? Optional.empty()
+                : MeshPlacement.lostProxy(draft, copy)
+                        .map(why -> Failure.own("the move to " + copy.cluster + " was given up: " + why));
     }
 
     private static Failure givenUp(CopyDraft copy, String missing) {

@@ -1,0 +1,204 @@
+package io.qonnect.planner.copies.facts;
+
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.ObjectScope;
+import io.qonnect.kb.application.SharedObjectFinder;
+import io.qonnect.kb.application.SidecarInjection;
+import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.PendingComponent;
+import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.score.ClusterRejection;
+import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
+import io.qonnect.planner.connectivity.CallGraph;
+import io.qonnect.planner.connectivity.ProxyPathCheck;
+import io.qonnect.planner.copies.draft.CopyDraft;
+import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.input.AwaitedChange;
+import io.qonnect.planner.copies.input.ObservedCopy;
+import io.qonnect.planner.copies.input.PlanningContext;
+import io.qonnect.planner.needs.ComponentRequirementCheck;
+import io.qonnect.planner.selection.ClusterSelector;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps planned moves from costing a component its proxies, its access policies or its calls. */
+public final class MeshPlacement {
+
+    private final DecisionDraft draft;
+    private final ScoreSheet sheet;
+    private final String component;
+    private final CallGraph graph;
+    private final ProxyPathCheck paths;
+
+    private MeshPlacement(DecisionDraft draft, ScoreSheet sheet, String component) {
+        this.draft = draft;
+        this.sheet = sheet;
+        this.component = component;
+        this.graph = draft.calls();
+        PlanningContext facts = draft.input.facts();
+        this.paths = new ProxyPathCheck(
+                draft.input.spec(),
+                graph,
+                name -> proxies(draft, name),
+                facts::network,
+                cluster -> Optional.ofNullable(facts.servedApi(cluster)));
+    }
+
+    /** Removes the clusters in which a component would lack its proxies or its calls. A component that works nowhere takes such a cluster if it has no other. */
+    public static ComponentScores usable(
+            DecisionDraft draft, ScoreSheet sheet, @Nullable CopyDraft present, ComponentScores scores) {
+        if (scores.candidates().stream()
+                        .noneMatch(candidate ->
+                                hasIstio(draft, candidate.cluster()).orElse(false))
+                && draft.all().stream()
+                        .noneMatch(copy -> hasIstio(draft, copy.cluster).orElse(false))) {
+            return scores;
+        }
+        draft.triggers.await(AwaitedChange.NETWORK_PATHS);
+        MeshPlacement placement = new MeshPlacement(draft, sheet, scores.component());
+        ComponentScores left = scores.without(cluster ->
+                present != null && present.cluster.equals(cluster) ? Optional.empty() : placement.obstacle(cluster));
+        boolean works = present != null
+                && WorkingCopies.works(draft, present)
+                && placement.obstacle(present.cluster).isEmpty();
+        return works || left.candidates().stream().anyMatch(candidate -> placement.isOpen(candidate.cluster(), present))
+                ? left
+                : scores;
+    }
+
+    private boolean isOpen(String cluster, @Nullable CopyDraft present) {
+        return (present == null || !present.cluster.equals(cluster) || present.is(CopyState.Preparing))
+                && draft.input.facts().closed(cluster) == null
+                && draft.input
+                        .spec()
+                        .component(component)
+                        .filter(spec -> draft.remainingCapacity.refuses(cluster, spec) == null)
+                        .isPresent();
+    }
+
+    private Optional<ClusterRejection> obstacle(String cluster) {
+        if (!hasIstio(draft, cluster).orElse(true) && proxies(draft, component).containsValue(true)) {
+            draft.triggers.awaitClusters(List.of(cluster));
+            return Optional.of(new ClusterRejection(
+                    cluster,
+                    ComponentRequirementCheck.NO_OPERATOR,
+                    cluster + " has no Istio, and the pods of " + component + " have its proxy"));
+        }
+        return draft.input.spec().singleComponents().stream()
+                .map(ComponentSpec::name)
+                .filter(other -> !other.equals(component))
+                .flatMap(other -> lastingCluster(other).stream()
+                        .flatMap(there -> Stream.concat(
+                                failingCalls(component, cluster, other, there),
+                                failingCalls(other, there, component, cluster))))
+                .findFirst()
+                .map(why -> new ClusterRejection(cluster, PendingComponent.NO_NETWORK_PATH, why));
+    }
+
+    /** Returns the cluster of another component, unless it has to leave and will then follow this one. */
+    private Optional<String> lastingCluster(String other) {
+        PlanningContext facts = draft.input.facts();
+        return Optional.ofNullable(draft.target(Slot.first(other)))
+                .filter(cluster -> facts.state(cluster).reachable()
+                        && facts.leaving(cluster).isEmpty()
+                        && !draft.isDone(Slot.first(other)))
+                .filter(cluster -> sheet.component(other)
+                        .flatMap(scores -> ClusterSelector.exclusion(scores, cluster))
+                        .isEmpty())
+                .filter(cluster -> {
+                    Map<String, String> moves = draft.input.spec().movesByHand();
+                    return !moves.containsKey(other)
+                            || moves.get(other).equals(cluster)
+                            || !moves.get(other).equals(moves.get(component));
+                });
+    }
+
+    /** Describes the calls that would fail. A call that no manifest shows counts only among pods that are all inside or all outside the mesh. */
+    private Stream<String> failingCalls(String caller, String from, String provider, String to) {
+        if (from.equals(to) || SlotSet.chosenClusters(draft, provider).size() > 1) {
+            return Stream.empty();
+        }
+        Optional<Boolean> callerProxy = paths.hasProxy(caller);
+        return graph.servicesOf(provider).stream()
+                .filter(service -> graph.providers(service).contains(provider) && graph.calls(caller, service))
+                .filter(service -> graph.isKnownToCall(caller, service) || callerProxy.equals(paths.hasProxy(provider)))
+                .flatMap(service -> paths
+                        .whyUnusable(callerProxy, from, service, provider, to)
+                        .map(why ->
+                                caller + " in " + from + " has no way to " + service.name() + " in " + to + ": " + why)
+                        .stream());
+    }
+
+    /** Names a workload that has a proxy in a working copy, and none in the copy that would replace it. */
+    public static Optional<String> lostProxy(DecisionDraft draft, CopyDraft successor) {
+        Map<String, Boolean> now = proxies(draft, successor);
+        return draft.copiesOf(successor.slot()).stream()
+                .filter(old -> old != successor && WorkingCopies.works(draft, old))
+                .flatMap(old -> proxies(draft, old).entrySet().stream()
+                        .filter(had -> had.getValue() && !now.getOrDefault(had.getKey(), true))
+                        .map(had -> had.getKey().replace('/', ' ') + " has Istio's proxy in " + old.cluster
+                                + " and none in " + successor.cluster + "; ask for it under spec.namespaceLabels"))
+                .findFirst();
+    }
+
+    /** Names an access policy that a move would part from its pods. Only a version that an earlier release accepted has one. */
+    static Optional<String> partedPolicy(DecisionDraft draft, CopyDraft copy) {
+        List<ComponentSpec> all = draft.input.spec().components();
+        if (all.size() == 1
+                || all.stream()
+                        .flatMap(any -> any.manifests().stream())
+                        .map(ObjectIds::of)
+                        .noneMatch(ObjectScope::isAccessPolicy)) {
+            return Optional.empty();
+        }
+        SharedObjectFinder finder = new SharedObjectFinder(all);
+        List<ComponentSpec> here = all.stream()
+                .filter(any -> SlotSet.chosenClusters(draft, any.name()).contains(copy.cluster)
+                        || any.name().equals(copy.component))
+                .toList();
+        return here.stream()
+                .flatMap(guarded -> finder.missingPolicies(guarded).stream()
+                        .filter(ObjectScope::isAccessPolicy)
+                        .filter(id -> here.stream()
+                                .anyMatch(lister -> ObjectIds.listedBy(lister).contains(id)
+                                        && List.of(guarded.name(), lister.name())
+                                                .contains(copy.component))))
+                .findFirst()
+                .map(id -> id + " would not go with the pods that it protects. Publish the application again");
+    }
+
+    private static Optional<Boolean> hasIstio(DecisionDraft draft, String cluster) {
+        return Optional.ofNullable(draft.input.facts().servedApi(cluster)).map(ServedApi::hasIstio);
+    }
+
+    private static Map<String, Boolean> proxies(DecisionDraft draft, String component) {
+        return draft.copiesInAllSlots(component).stream()
+                .flatMap(copy -> proxies(draft, copy).entrySet().stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Boolean::logicalOr));
+    }
+
+    /** Returns which workloads of a copy have a proxy. One that the newest version takes out of the mesh counts as having none. */
+    private static Map<String, Boolean> proxies(DecisionDraft draft, CopyDraft copy) {
+        ObservedCopy last = RecentState.lastReport(draft, copy.before);
+        Map<String, Boolean> seen = last == null ? Map.of() : last.proxies();
+        if (!seen.containsValue(true)) {
+            return seen;
+        }
+        Map<String, Boolean> wanted = new TreeMap<>(seen);
+        draft.input
+                .spec()
+                .component(copy.component)
+                .ifPresent(spec -> SidecarInjection.workloads(spec)
+                        .filter(workload -> !SidecarInjection.of(workload, spec).orElse(true))
+                        .forEach(workload -> wanted.replace(ObjectIds.of(workload), false)));
+        return wanted;
+    }
+}
