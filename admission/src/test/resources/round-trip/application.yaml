@@ -14,7 +14,7 @@
     startDeadline: 7m
     adopt: true
     namespaceLabels: {istio-injection: enabled, istio.io/rev: stable}
-  deletionPolicy: Orphan
+    deletionPolicy: Orphan
     qos:
       weights: {energy: 3, cost: 1, performance: 0.7, carbon: 2, latency: 5, site.uptime: 11}
       algorithm: TOPSIS

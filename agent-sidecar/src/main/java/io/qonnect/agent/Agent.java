@@ -151,7 +151,7 @@ final class Agent implements AutoCloseable {
                         threads,
                         reports,
                         reconciler.linkedServices(),
-                        application -> new ClusterLinkApplier(api, labels, application),
+                        application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
                         new ClusterLinkNamespaceManager(api)));
         InetSocketAddress probeAddress = settings.probeAddress();
         this.probePort = probeAddress == null ? null : new ProbeServer(probeAddress, settings.cluster());

@@ -119,7 +119,7 @@ class ApplicationRefusalTest {
                 "startDeadline: 0s | VALUE | spec.startDeadline is \"0s\"; it must be at least 1 s",
                 "suspension: {} | FIELD_NOT_ENFORCED | spec.suspension is not enforced",
                 "colour: red | UNKNOWN_FIELD | spec.colour is not known; fields here are components, placement,"
-                        + " startDeadline, adopt, claims, qos, failover, rescheduling, rollout, deletionPolicy. Remove it.",
+                        + " startDeadline, adopt, namespaceLabels, claims, qos, failover, rescheduling, rollout, deletionPolicy. Remove it.",
                 "adopt: please | TYPE | spec.adopt is \"please\"; it must be true or false. Write adopt: true"
             })
     void refusesWhatIsNotEnforcedInASpec(String yaml, String code, String sentence) {

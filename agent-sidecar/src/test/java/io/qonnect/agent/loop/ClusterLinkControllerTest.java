@@ -23,6 +23,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.LinkReport;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,7 @@ class ClusterLinkControllerTest {
             threads,
             reports,
             reconciler.linkedServices(),
-            application -> new ClusterLinkApplier(api, labels, application),
+            application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
             new ClusterLinkNamespaceManager(api));
     private long seq;
 
@@ -178,7 +179,7 @@ class ClusterLinkControllerTest {
                 threads,
                 reports,
                 reconciler.linkedServices(),
-                application -> new ClusterLinkApplier(api, labels, application),
+                application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
                 new ClusterLinkNamespaceManager(api));
 
         next.found(SHOP, List.of(SLICE, BACK));

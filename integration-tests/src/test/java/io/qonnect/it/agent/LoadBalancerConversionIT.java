@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ class LoadBalancerConversionIT {
     @BeforeEach
     void createAnAgentAndAwaitTheWebhook() throws ApiFailure {
         reconciler = TestReconcilers.reconciler(api, labels);
-        links = new ClusterLinkApplier(api, labels, application);
+        links = new ClusterLinkApplier(api, labels, application, Clock.systemUTC());
         api.createNamespace(application.namespace());
         await().atMost(TIMEOUT)
                 .until(() -> api.changes()

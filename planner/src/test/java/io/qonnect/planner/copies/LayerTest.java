@@ -135,6 +135,7 @@ class LayerTest {
                         "CallReadiness",
                         "ComponentData",
                         "CronJobCopies",
+                        "MeshPlacement",
                         "ObjectHandovers",
                         "StrayCopyRule");
     }

@@ -50,9 +50,10 @@ public final class ClusterLinkApplier {
 
     private HandoverPartners partners = HandoverPartners.NONE;
 
-    public ClusterLinkApplier(MemberClusterApi api, OwnershipLabeler objectLabels, AppKey application) {
+    public ClusterLinkApplier(
+            MemberClusterApi api, OwnershipLabeler objectLabels, AppKey application, InstantSource clock) {
         this.api = api;
-        this.istio = new IstioInspector(api, InstantSource.system());
+        this.istio = new IstioInspector(api, clock);
         this.objectLabels = objectLabels;
         this.application = application;
     }

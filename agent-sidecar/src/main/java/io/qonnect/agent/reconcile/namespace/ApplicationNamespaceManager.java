@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Checks, creates and removes the namespaces of applications. Once a namespace is known to be QONNECT's own, this
@@ -29,7 +28,7 @@ public final class ApplicationNamespaceManager {
     private final Set<String> seen = Collections.synchronizedSet(new HashSet<>());
 
     /** The namespaces that an application may have labelled. Others need not be read for a command that wants no labels. */
-    private final Set<String> labelled = ConcurrentHashMap.newKeySet();
+    private final Set<String> labelled = Collections.synchronizedSet(new HashSet<>());
 
     public ApplicationNamespaceManager(MemberClusterApi api) {
         this.api = api;

@@ -27,6 +27,7 @@ import io.qonnect.kb.record.Json;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -110,7 +111,8 @@ class ClusterLinkApplierTest {
         AppKey application = AppKey.parse(namespace);
         appliers.computeIfAbsent(
                         namespace,
-                        key -> new ClusterLinkApplier(withFamilies(), new OwnershipLabeler("qonnect"), application))
+                        key -> new ClusterLinkApplier(
+                                withFamilies(), new OwnershipLabeler("qonnect"), application, Clock.systemUTC()))
                 .apply(TestRecords.links(application, new Stamp(1, 1), List.of(), List.of(objects)));
     }
 
@@ -324,7 +326,8 @@ class ClusterLinkApplierTest {
         apply(slice("10.2.0.5", "{'port': 80}"));
         JsonNode uid = live(SLICE).at("/metadata/uid");
         AppKey store = AppKey.parse("shop/store");
-        ClusterLinkApplier taker = new ClusterLinkApplier(api, new OwnershipLabeler("qonnect"), store);
+        ClusterLinkApplier taker =
+                new ClusterLinkApplier(api, new OwnershipLabeler("qonnect"), store, Clock.systemUTC());
         Links links = new Links(
                 store, new Stamp(1, 1), List.of(), List.of(slice("10.2.0.6", "{'port': 80}")), List.of(), List.of());
         assertThatThrownBy(() -> taker.apply(links)).isInstanceOf(ApiFailure.class);
