@@ -14,6 +14,7 @@ import io.qonnect.agent.reconcile.command.DefaultServiceAccount;
 import io.qonnect.agent.reconcile.command.InventoryEditor;
 import io.qonnect.agent.reconcile.command.ReconcileContext;
 import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.application.manifest.ToolMarks;
@@ -82,7 +83,11 @@ final class ObjectRemover {
         List<ObjectRef> left =
                 remove(leaving.stream().filter(ref -> !policies.contains(ref)).toList());
         if (left.isEmpty() && !policies.isEmpty()) {
-            left = hasEndingPods(policies) ? policies : remove(policies);
+            // the pods of a workload that is left running never end
+            boolean leavesPods = !givenUp.stream()
+                    .allMatch(ref ->
+                            ObjectIds.mayBeShared(ref.id()) || ref.group().isEmpty());
+            left = !leavesPods && hasEndingPods(policies) ? policies : remove(policies);
         }
         // volume claims come last, as existing StatefulSets would create them again
         return left.isEmpty() && !entry.orphaned()

@@ -132,4 +132,17 @@ class MeshCommandTest {
                 .endsWith("kubectl label --overwrite namespace shop istio-injection=enabled istio.io/rev-");
         assertThat(api.find(WEB)).isEmpty();
     }
+
+    @Test
+    void stopDoesNotWaitForThePodsOfAWorkloadThatIsKept() {
+        ObjectNode kept = object(WEB);
+        kept.withObject("/metadata/annotations").put("helm.sh/resource-policy", "keep");
+        act(web().withObjects(List.of(kept, object(POLICY))));
+        api.pods.add(SHOP.component("web"));
+        Command stop = command("web", Command.Action.Stop).withPermanent(true);
+
+        act(stop);
+
+        assertThat(act(stop).phase()).isEqualTo(CommandOutcome.Phase.ObjectsGone);
+    }
 }

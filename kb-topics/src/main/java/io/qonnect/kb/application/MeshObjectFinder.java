@@ -30,6 +30,10 @@ public final class MeshObjectFinder {
         this.rules = TrafficRule.among(objects.stream());
     }
 
+    public boolean isEmpty() {
+        return objects.isEmpty();
+    }
+
     public List<TrafficRule> rules() {
         return rules;
     }

@@ -48,6 +48,7 @@ public final class CallGraph {
     private final boolean onlyNamed;
     private final MeshObjectFinder mesh;
     private final boolean onlyProxies;
+    private final boolean leavesMeshObjects;
     private final ApplicationSpec application;
 
     /**
@@ -64,6 +65,7 @@ public final class CallGraph {
     public CallGraph(ApplicationSpec spec) {
         application = spec;
         mesh = new MeshObjectFinder(spec.components());
+        leavesMeshObjects = !mesh.isEmpty() && spec.leavesMeshObjects();
         onlyProxies = spec.components().stream().allMatch(CallGraph::callsOnlyByProxy);
         onlyNamed = spec.components().stream().anyMatch(c -> !c.connectivity().isEmpty());
         for (ComponentSpec component : spec.components()) {
@@ -132,8 +134,13 @@ public final class CallGraph {
         List<TrafficRule> rules = mesh.rules().stream()
                 .filter(rule -> rule.covers(service.name()))
                 .toList();
+        boolean inForce = all.stream()
+                        .anyMatch(component -> providers.contains(component.name())
+                                && SidecarInjection.isRequested(podsOf(service, component)))
+                && !leavesMeshObjects;
         return new ServiceProviders(
-                new ProvidedService(service.component(), service.manifest(), new MeshUse(rules, policies, onlyProxies)),
+                new ProvidedService(
+                        service.component(), service.manifest(), new MeshUse(rules, policies, onlyProxies, inForce)),
                 providers);
     }
 

@@ -43,7 +43,8 @@ public final class ConnectivityDrivers {
     public static Optional<NetworkPath> pathBetween(ClusterNetwork from, ClusterNetwork to, ProvidedService service) {
         return pathBetween(from, to)
                 .filter(way -> !service.isHeadless() || whyNotHeadless(from, to).isEmpty())
-                .filter(way -> whyNeedsMesh(from, to, service, false).isEmpty());
+                .filter(way -> !service.mesh().inForce()
+                        || whyNeedsMesh(from, to, service, false).isEmpty());
     }
 
     /** Whether two drivers can link their clusters. Those that write EndpointSlices all can, at least outside the mesh. */

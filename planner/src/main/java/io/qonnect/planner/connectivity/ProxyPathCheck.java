@@ -76,6 +76,7 @@ public record ProxyPathCheck(
                         .map(ServedApi::operators)
                         .orElse(List.of())
                         .contains(ServedApi.STRICT_MESH);
-        return ConnectivityDrivers.whyNeedsMesh(from, to, service, strict);
+        return ConnectivityDrivers.whyNeedsMesh(from, to, service, strict)
+                .filter(why -> callerProxy.orElse(true) || providerProxy.orElse(true));
     }
 }

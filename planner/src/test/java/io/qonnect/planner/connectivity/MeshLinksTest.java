@@ -1,6 +1,7 @@
 package io.qonnect.planner.connectivity;
 
 import static io.qonnect.planner.connectivity.MeshFixture.INJECT;
+import static io.qonnect.planner.connectivity.MeshFixture.STRICT;
 import static io.qonnect.planner.connectivity.MeshFixture.application;
 import static io.qonnect.planner.connectivity.MeshFixture.object;
 import static io.qonnect.planner.connectivity.MeshFixture.ofEarlierRelease;
@@ -179,5 +180,15 @@ class MeshLinksTest {
         reported.put("a", new LinkReport(shop, List.of(), Map.of(), "istiod has no ready pod"));
 
         assertThat(reported.routes("a", shop)).isNotEmpty().isEqualTo(routes);
+    }
+
+    @Test
+    void linkStaysWhileThePolicyMayHaveNoEffect() {
+        fixture.flat(ConnectivityDriverType.SERVICE);
+
+        for (Application unsure : List.of(application("", STRICT), ofEarlierRelease(application(INJECT, STRICT)))) {
+            publish(unsure);
+            assertThat(fixture.links("a", CALLER, PROVIDER).routes()).hasSize(1);
+        }
     }
 }

@@ -14,10 +14,11 @@ import java.util.regex.Pattern;
  * @param rules the application's routes and destination rules for the Service
  * @param policies the policies for the Service's pods, if these are meant to have proxies
  * @param onlyProxies whether all pods and entries of the application ask for Istio, so that no call needs a plain path
+ * @param inForce whether the objects surely take effect: the Service's pods ask for the proxy, and the objects go with them
  */
-public record MeshUse(List<TrafficRule> rules, List<JsonNode> policies, boolean onlyProxies) {
+public record MeshUse(List<TrafficRule> rules, List<JsonNode> policies, boolean onlyProxies, boolean inForce) {
 
-    public static final MeshUse NONE = new MeshUse(List.of(), List.of(), false);
+    public static final MeshUse NONE = new MeshUse(List.of(), List.of(), false, false);
 
     /** Matches the fields and conditions of an AuthorizationPolicy that need the caller's certificate. */
     private static final Pattern IDENTITY = Pattern.compile(
