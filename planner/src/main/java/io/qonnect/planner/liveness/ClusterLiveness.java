@@ -97,8 +97,8 @@ final class ClusterLiveness {
     }
 
     /** Returns when the cluster has been up for long enough after repeated losses. */
-    long steadyFrom(long quietFor, int maxDoublings) {
-        return recentLosses < 2 ? Long.MIN_VALUE : settled + (quietFor << Math.min(maxDoublings, recentLosses - 2));
+    long steadyFrom(LivenessTimeouts times) {
+        return recentLosses < 2 ? Long.MIN_VALUE : settled + times.quietAfter(recentLosses);
     }
 
     /** Returns the time from which the timeout until Lost counts. */

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * period without a loss resets the hold time.
  */
 public final class ClusterLivenessTracker {
-    private static final int MAX_DOUBLINGS = 4;
 
     /**
      * A cluster's earlier losses are forgotten once it has stayed up for this many times
@@ -361,7 +360,7 @@ public final class ClusterLivenessTracker {
     }
 
     private long holdTime(ClusterLiveness member) {
-        return times.returningFor() << Math.min(MAX_DOUBLINGS, Math.max(0, member.losses - 1));
+        return times.returningFor() << Math.min(LivenessTimeouts.MAX_DOUBLINGS, Math.max(0, member.losses - 1));
     }
 
     /** Returns the state of a cluster; Suspected if no heartbeat was ever received. */
@@ -373,7 +372,7 @@ public final class ClusterLivenessTracker {
     /** Returns the time from which components may move to a cluster for a gain. Failovers need not wait for it. */
     public long steadyFrom(String cluster) {
         ClusterLiveness member = members.get(cluster);
-        return member == null ? Long.MIN_VALUE : member.steadyFrom(times.quietFor(), MAX_DOUBLINGS);
+        return member == null ? Long.MIN_VALUE : member.steadyFrom(times);
     }
 
     /** Returns when the cluster entered its current state; empty = unknown cluster. */

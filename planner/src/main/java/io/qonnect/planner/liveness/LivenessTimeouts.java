@@ -13,6 +13,8 @@ import java.time.Duration;
  */
 public record LivenessTimeouts(
         long suspectedAfter, long lostAfter, long returningFor, double massShare, long quietFor) {
+    static final int MAX_DOUBLINGS = 4;
+
     public LivenessTimeouts {
         if (suspectedAfter <= 0 || lostAfter <= suspectedAfter || returningFor < 0) {
             throw new IllegalArgumentException("suspectedAfter=" + suspectedAfter + " lostAfter=" + lostAfter
@@ -24,5 +26,10 @@ public record LivenessTimeouts(
             Duration suspected, Duration lost, Duration returning, double massShare, Duration quiet) {
         return new LivenessTimeouts(
                 suspected.toNanos(), lost.toNanos(), returning.toNanos(), massShare, quiet.toNanos());
+    }
+
+    /** Returns how long moves for a gain avoid a cluster that has returned from a number of recent losses. */
+    public long quietAfter(int losses) {
+        return losses < 2 ? 0 : quietFor << Math.min(MAX_DOUBLINGS, losses - 2);
     }
 }

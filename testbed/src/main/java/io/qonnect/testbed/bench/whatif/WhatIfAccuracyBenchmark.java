@@ -20,6 +20,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.quantity.Amount;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.planner.liveness.LivenessTimeouts;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.bench.BenchmarkTarget;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -67,6 +69,8 @@ public final class WhatIfAccuracyBenchmark implements AutoCloseable {
     private final MemberClusterControl members;
     private final Consumer<String> progressLog;
     private final RandomWorkload workload;
+    private final LivenessTimeouts times;
+    private final Map<String, Integer> losses = new TreeMap<>();
     private final FederationTopicWatcher federation;
     private final SpecSender specs;
     private final KafkaProducer<byte[], byte[]> producer;
@@ -74,8 +78,13 @@ public final class WhatIfAccuracyBenchmark implements AutoCloseable {
     private final WhatIfAccuracyReport report = new WhatIfAccuracyReport();
 
     public WhatIfAccuracyBenchmark(
-            BenchmarkTarget target, MemberClusterControl members, long seed, Consumer<String> progressLog) {
+            BenchmarkTarget target,
+            MemberClusterControl members,
+            LivenessTimeouts times,
+            long seed,
+            Consumer<String> progressLog) {
         this.members = members;
+        this.times = times;
         this.progressLog = progressLog;
         workload = new RandomWorkload(new Random(seed));
         nodes = new TreeMap<>(members.nodes());
@@ -220,8 +229,13 @@ public final class WhatIfAccuracyBenchmark implements AutoCloseable {
                         template.facts()));
     }
 
-    private void revertChange(WhatIfQuestion question) {
-        question.lost().forEach(members::revive);
+    private void revertChange(WhatIfQuestion question) throws InterruptedException {
+        for (String cluster : question.lost()) {
+            members.revive(cluster);
+            federation.awaitSettled(List.of());
+            // components return only after the lead's quiet time, and those moves are no effect of the next question
+            TimeUnit.NANOSECONDS.sleep(times.quietAfter(losses.merge(cluster, 1, Integer::sum)));
+        }
         Stream.concat(question.drained().stream(), question.cordoned().stream())
                 .forEach(cluster -> change(cluster, ClusterRegistration::asOpen));
     }

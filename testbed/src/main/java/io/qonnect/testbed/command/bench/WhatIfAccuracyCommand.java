@@ -1,6 +1,7 @@
 package io.qonnect.testbed.command.bench;
 
 import io.qonnect.client.RequestFailed;
+import io.qonnect.planner.lead.LeadCoreSettings;
 import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.bench.whatif.MemberClusterControl;
 import io.qonnect.testbed.bench.whatif.WhatIfAccuracyBenchmark;
@@ -56,9 +57,16 @@ final class WhatIfAccuracyCommand implements Callable<Integer> {
             throw RequestFailed.usage("This needs --clusters sim or kube, whose nodes it can change.");
         }
         runner.federation.useOneStreamsInstance();
+        LeadCoreSettings lead = runner.federation.profile().equals("fast")
+                ? LeadCoreSettings.fast("qonnect", "lead")
+                : LeadCoreSettings.defaults("qonnect", "lead");
         return runner.runOnDedicatedFederation("whatif", MIN_MEMBERS, 1, own -> {
             try (WhatIfAccuracyBenchmark trial = new WhatIfAccuracyBenchmark(
-                    own.target(), new OwnMembers(own.running().federation()), seed, runner::printLine)) {
+                    own.target(),
+                    new OwnMembers(own.running().federation()),
+                    lead.liveness(),
+                    seed,
+                    runner::printLine)) {
                 return trial.run(questions, fill);
             }
         });

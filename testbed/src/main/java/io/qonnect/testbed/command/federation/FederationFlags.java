@@ -188,7 +188,7 @@ public final class FederationFlags {
         return optionValue != null ? optionValue : hasRealClusters() ? Math.min(3, members()) : 3;
     }
 
-    String profile() {
+    public String profile() {
         String optionValue = profile;
         return optionValue != null ? optionValue : hasRealClusters() ? "default" : "fast";
     }
