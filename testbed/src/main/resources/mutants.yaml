@@ -155,7 +155,7 @@
 - name: carries-without-a-lease
   breaks: 'a replica that does not lead any more keeps sending commands'
   foundBy: S1
-  seed: 4
+  seed: 7
   patches:
     - source: io/qonnect/planner/leadership/LeadershipStateMachine.java
       find: 'return (phase == Phase.Folding || phase == Phase.Leading) && nanos < mayActUntil;'
@@ -809,7 +809,7 @@
       put: 'true'
 
 - name: failover-waits-for-a-node
-  breaks: 'a failover takes a new node for as good as a present one'
+  breaks: 'a failover takes a new node for as good as a present one, and waits for it'
   scenario: fit
   foundBy: Soonest
   seed: 6
@@ -817,6 +817,9 @@
     - source: io/qonnect/planner/capacity/Fit.java
       find: 'down ? 2 : ifNotDown'
       put: 'ifNotDown'
+    - source: io/qonnect/planner/copies/facts/StuckCopyDetector.java
+      find: ' && !failsOver'
+      put: ''
 
 - name: lower-pods-are-no-room
   breaks: 'pods of a lower priority count as used room'
