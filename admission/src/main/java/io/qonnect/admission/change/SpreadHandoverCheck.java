@@ -102,7 +102,7 @@ final class SpreadHandoverCheck {
     /** Returns the objects that keep their identity in a hand-over: all but those that are shared, and Ingresses and routes with what they need. */
     private static Set<String> boundObjects(ComponentSpec component) {
         Set<String> objects = new TreeSet<>(ObjectIds.listedBy(component));
-        objects.removeIf(ObjectIds::isShareable);
+        objects.removeIf(id -> !ObjectIds.needsHandover(id));
         EntrySplitter.entryPointObjects(component.manifests()).stream()
                 .map(ObjectIds::of)
                 .filter(id -> !ObjectIds.kind(id).equals("Service"))

@@ -34,6 +34,7 @@ import io.qonnect.agent.reconcile.replace.ComponentUpdatePreparer;
 import io.qonnect.agent.reconcile.replace.LoadBalancerConverter;
 import io.qonnect.agent.reconcile.replace.ObjectReplacer;
 import io.qonnect.agent.reconcile.replace.ReplicaCountPreserver;
+import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
@@ -206,7 +207,7 @@ final class ComponentApplier {
             for (ObjectRef ref : List.copyOf(live.keySet())) {
                 JsonNode existing = live.getOrDefault(ref, Optional.empty()).orElse(null);
                 if (existing != null
-                        && ObjectOwnershipTransfer.isShareable(ref)
+                        && ObjectIds.mayBeShared(ref.id())
                         && (isWrittenByAnother(existing) || isProvided(ref, existing))) {
                     live.remove(ref);
                 }

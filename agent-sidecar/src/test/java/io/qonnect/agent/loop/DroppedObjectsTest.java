@@ -26,6 +26,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that an object which a version dropped stays for as long as it is needed, and no longer. */
 class DroppedObjectsTest {
@@ -219,5 +222,54 @@ class DroppedObjectsTest {
     private static ObjectNode ingress(String name) {
         return object(
                 "networking.k8s.io/v1", "Ingress", name, "spec: {defaultBackend: {service: {name: " + name + "}}}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "networking.k8s.io/v1, NetworkPolicy, podSelector: {matchLabels: {app: old}}",
+        "security.istio.io/v1, AuthorizationPolicy, selector: {matchLabels: {app: old}}",
+        "networking.istio.io/v1, Sidecar, workloadSelector: {labels: {app: old}}"
+    })
+    void keepsThePolicyOfADroppedWorkloadUntilItsPodsHaveEnded(String version, String kind, String spec) {
+        ObjectNode policy = object(version, kind, "guard", "spec: {" + spec + "}");
+        ObjectNode old = deployment("old", "");
+        cluster.send(run(1, policy, old));
+        cluster.make(podOf("old"));
+
+        cluster.send(run(2, WEB_1));
+        cluster.pass(LONG);
+        cluster.becomeReady(WEB_1);
+        cluster.pass(LONG);
+        assertThat(cluster.has(old)).isFalse();
+        assertThat(cluster.has(policy)).isTrue();
+
+        cluster.delete(podOf("old"));
+        assertThat(cluster.has(policy)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "app: web", "pod-template-hash: abc"})
+    void removesAPolicyAtOnceIfItSelectsPodsThatStay(String labels) {
+        ObjectNode policy = object(
+                "security.istio.io/v1",
+                "AuthorizationPolicy",
+                "guard",
+                "spec: {selector: {matchLabels: {" + labels + "}}}");
+        cluster.send(run(1, policy, deployment("old", ""), WEB_1));
+        cluster.make(podOf("old"));
+        cluster.make(podOf("web"));
+
+        cluster.send(run(2, WEB_1));
+
+        assertThat(cluster.has(policy)).isFalse();
+    }
+
+    private static ObjectNode podOf(String deployment) {
+        ObjectNode pod = pod(deployment + "-abc-1", deployment + "-abc", "", "hostname: any", "phase: Running");
+        pod.withObject("/metadata/labels").put("app", deployment).put("pod-template-hash", "abc");
+        pod.withObject("/metadata/ownerReferences/0")
+                .put("apiVersion", "apps/v1")
+                .put("kind", "ReplicaSet");
+        return pod;
     }
 }

@@ -9,9 +9,12 @@ public final class LabelSelectorMatcher {
 
     /** Returns whether a selector matches labels. An empty selector matches all. */
     public static boolean matches(JsonNode selector, JsonNode labels) {
-        return selector.path("matchLabels").properties().stream()
-                        .allMatch(label -> label.getValue().equals(labels.get(label.getKey())))
+        return hasAll(selector.path("matchLabels"), labels)
                 && selector.path("matchExpressions").valueStream().allMatch(rule -> holds(rule, labels));
+    }
+
+    static boolean hasAll(JsonNode wanted, JsonNode labels) {
+        return wanted.properties().stream().allMatch(label -> label.getValue().equals(labels.get(label.getKey())));
     }
 
     /**

@@ -62,8 +62,7 @@ public final class MeshObjectFinder {
     private static boolean matches(JsonNode selector, ComponentSpec component) {
         return SidecarInjection.workloads(component)
                 .map(workload -> ObjectScope.podLabels(workload, component))
-                .anyMatch(labels -> selector.properties().stream()
-                        .allMatch(label -> label.getValue().equals(labels.get(label.getKey()))));
+                .anyMatch(labels -> LabelSelectorMatcher.hasAll(selector, labels));
     }
 
     /** Returns the rules for the calls that a component's pods and gateways make, and for the calls to its pods. */

@@ -85,15 +85,15 @@ public final class ObjectIds {
         return SHAREABLE.contains(kind(id)) || ObjectScope.isPolicy(id);
     }
 
-    /** Whether an object {@link #mayBeShared} and needs no handover between components. A route needs one, since it may be an entry. */
-    public static boolean isShareable(String id) {
-        return mayBeShared(id) && !ObjectScope.isRoute(id);
+    /** Whether an object passes from one component to another in a handover. Of those that {@link #mayBeShared}, only a route does: it may be an entry. */
+    public static boolean needsHandover(String id) {
+        return !mayBeShared(id) || ObjectScope.isRoute(id);
     }
 
     /** Returns the objects of a component that decisions record: those that it lists, and shared ones that need no handover. */
     public static Set<String> recordedFor(ComponentSpec component) {
         Set<String> ids = listedBy(component);
-        component.shared().stream().filter(ObjectIds::isShareable).forEach(ids::add);
+        component.shared().stream().filter(id -> !needsHandover(id)).forEach(ids::add);
         return ids;
     }
 

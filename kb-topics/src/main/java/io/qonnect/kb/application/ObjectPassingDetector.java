@@ -23,7 +23,7 @@ public final class ObjectPassingDetector {
             return false;
         }
         Set<String> lost = new HashSet<>(ObjectIds.listedBy(holder));
-        lost.removeIf(ObjectIds::isShareable);
+        lost.removeIf(id -> !ObjectIds.needsHandover(id));
         other.component(name).map(ObjectIds::listedBy).ifPresent(lost::removeAll);
         return other.components().stream()
                 .anyMatch(taker -> mayMeet(holder, taker) && !Collections.disjoint(lost, ObjectIds.listedBy(taker)));

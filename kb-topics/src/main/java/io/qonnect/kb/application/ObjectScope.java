@@ -103,6 +103,17 @@ public record ObjectScope(Target target, String field) {
         return (isOfMesh(id) && !isRoute(id)) || ObjectIds.kind(id).equals("NetworkPolicy");
     }
 
+    /** Whether an object that {@link #outlastsPods} selects pods with some labels. A rule for a host selects none. */
+    public static boolean selectsPods(JsonNode policy, JsonNode labels) {
+        return of(ObjectIds.of(policy))
+                .filter(scope -> switch (scope.target) {
+                    case PODS -> LabelSelectorMatcher.matches(policy.at(scope.field), labels);
+                    case GUARDED_PROXIES, PROXIES -> LabelSelectorMatcher.hasAll(policy.at(scope.field), labels);
+                    default -> false;
+                })
+                .isPresent();
+    }
+
     /** Whether an object outside a mesh applies to pods of a component. {@link MeshObjectFinder} answers for the others. */
     public static boolean appliesTo(JsonNode policy, ComponentSpec component) {
         return of(ObjectIds.of(policy))

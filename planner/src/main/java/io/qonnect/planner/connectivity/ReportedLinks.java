@@ -3,6 +3,7 @@ package io.qonnect.planner.connectivity;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.LinkReport;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,6 +22,8 @@ public final class ReportedLinks {
     private final Map<AppKey, Map<String, LinkReport>> reports = new HashMap<>();
     /** Clusters whose agent, according to its last heartbeat, is of a release that cannot route cross-cluster calls. */
     private final Set<String> withoutLinkSupport = new HashSet<>();
+
+    private final Set<String> withoutMeshSupport = new HashSet<>();
 
     /** Monotonic times at which Services lost all their endpoints, by application, cluster and Service. */
     private final Map<AppKey, Map<String, Map<String, Long>>> endpointLosses = new HashMap<>();
@@ -87,13 +90,21 @@ public final class ReportedLinks {
     /**
      * Records whether a cluster's agent can route cross-cluster calls ({@code takesLinks}), as its heartbeat says. If
      * it cannot, drops the reports of the cluster's previous agent, because the current agent would never delete them.
+     *
+     * @return whether {@link #supportsMesh} has changed
      */
-    public void onHeartbeat(String cluster, boolean takesLinks) {
-        if (takesLinks) {
+    public boolean onHeartbeat(String cluster, Heartbeat heartbeat) {
+        if (heartbeat.takesLinks()) {
             withoutLinkSupport.remove(cluster);
         } else if (withoutLinkSupport.add(cluster)) {
             removeAll(cluster);
         }
+        return heartbeat.takesMeshLinks() ? withoutMeshSupport.remove(cluster) : withoutMeshSupport.add(cluster);
+    }
+
+    /** Whether a cluster's agent labels namespaces for a mesh, and lets components share the mesh's objects. */
+    public boolean supportsMesh(String cluster) {
+        return !withoutMeshSupport.contains(cluster);
     }
 
     /** Drops the reports of a cluster on all applications. */

@@ -218,13 +218,13 @@ final class ClusterStore implements PlanningContext {
             if (expiring != null) {
                 expiringClaims.put(cluster, expiring);
             }
-            links.onHeartbeat(cluster, report.heartbeat().takesLinks());
+            boolean otherRelease = links.onHeartbeat(cluster, report.heartbeat());
             boolean served = clusterReports.served.follow(report);
             if (served) {
                 ledger.setClasses(cluster, ClusterClasses.of(clusterReports.served.api()));
             }
             boolean kinds = clusterReports.updateMissingKinds(report.heartbeat(), nanos) || served;
-            boolean capacityChanged = ledger.heartbeat(cluster, report.incarnation()) || kinds;
+            boolean capacityChanged = ledger.heartbeat(cluster, report.incarnation()) || kinds || otherRelease;
             boolean present = !read.old() && clusterReports.countHeartbeat(report.heartbeat());
             return present ? Change.Present : capacityChanged ? Change.Room : Change.Nothing;
         }

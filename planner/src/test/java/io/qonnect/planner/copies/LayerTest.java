@@ -134,8 +134,8 @@ class LayerTest {
                         "ApplicationFaultDetector",
                         "CallReadiness",
                         "ComponentData",
+                        "CopyProxies",
                         "CronJobCopies",
-                        "MeshPlacement",
                         "ObjectHandovers",
                         "StrayCopyRule");
     }

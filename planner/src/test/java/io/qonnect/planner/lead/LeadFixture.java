@@ -85,6 +85,10 @@ public final class LeadFixture {
     private final Map<String, Integer> agents = new TreeMap<>();
     final TreeSet<String> beating = new TreeSet<>();
     private final TreeSet<String> unanswered = new TreeSet<>();
+
+    /** The clusters whose agents lack {@link Heartbeat#takesMeshLinks}. */
+    final Set<String> earlierAgents = new HashSet<>();
+
     private boolean appends = true;
     private boolean storesBaselines = true;
     private long now = 1_000_000_000L;
@@ -336,7 +340,7 @@ public final class LeadFixture {
                                 null,
                                 agentKeys.get(cluster),
                                 0,
-                                true)));
+                                !earlierAgents.contains(cluster))));
     }
 
     /** Reports that a cluster routes the calls for a component to another cluster. */

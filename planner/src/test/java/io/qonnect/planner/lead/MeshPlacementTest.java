@@ -43,12 +43,16 @@ class MeshPlacementTest {
     }
 
     private void serve(String cluster, ServedApi api) {
+
         lead.report(
                 cluster,
                 Report.of(
                         lead.incarnation(cluster),
                         lead.next(cluster),
-                        Heartbeat.builder(250).takesLinks(true).build(),
+                        Heartbeat.builder(250)
+                                .takesLinks(true)
+                                .takesMeshLinks(!lead.earlierAgents.contains(cluster))
+                                .build(),
                         api));
     }
 
@@ -167,5 +171,35 @@ class MeshPlacementTest {
 
         publish(now, front, api);
         assertThat(lead.states()).anyMatch(state -> state.endsWith("@b:Preparing"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, a=1, b=0.9 a=0.1", "a, b=0.9 a=0.1, a=1", "b, a=1, b=0.9 a=0.1"})
+    void componentsThatShareAPolicyMoveOnlyBetweenUpgradedAgents(String earlier, String front, String api) {
+        lead.earlierAgents.add(earlier);
+        startInA(shop(INJECT, STRICT), true);
+
+        publish(shop(INJECT, STRICT), front, api);
+        assertThat(lead.states()).containsExactlyInAnyOrder("front@a:Serving", "api@a:Serving");
+
+        lead.earlierAgents.clear();
+        lead.pass(lead.steadyFor());
+
+        publish(shop(INJECT, STRICT), front, api);
+        assertThat(lead.states()).anyMatch(state -> state.endsWith("@b:Preparing"));
+    }
+
+    @Test
+    void agentThatWouldNotLabelTheNamespaceIsPassedOver() {
+        lead.earlierAgents.add("b");
+        serve("b", istio());
+
+        publish(
+                read("namespaceLabels: {istio-injection: enabled}, components: "
+                        + List.of(component("front", "", ""), component("api", "", ""))),
+                "a=1",
+                "b=0.9 a=0.1");
+
+        assertThat(lead.states()).contains("api@a:Preparing");
     }
 }

@@ -61,7 +61,7 @@ public final class ObjectOwnershipTransfer {
                     if (command.keep().contains(ref.id())) {
                         return own != null && own.has(ref);
                     }
-                    return isShareable(ref)
+                    return ObjectIds.mayBeShared(ref.id())
                             || (givenUp.stream().noneMatch(ref::isSameObjectAs)
                                     && !isOwnedByNewerComponent(ref, command, inventory));
                 })
@@ -107,7 +107,7 @@ public final class ObjectOwnershipTransfer {
         entries.replaceAll((name, other) -> {
             List<ObjectRef> taken = other.objects().stream()
                     .filter(ref -> wanted.stream().anyMatch(ref::isSameObjectAs)
-                            ? !isShareable(ref)
+                            ? !ObjectIds.mayBeShared(ref.id())
                             : VolumeClaimManager.isCreatedFrom(ref, other.claimed(), prefixes))
                     .toList();
             taken.stream()
@@ -150,7 +150,7 @@ public final class ObjectOwnershipTransfer {
      * Returns the workload that owns a pod. A Deployment is derived from the name of its ReplicaSet, which consists of
      * the Deployment's name and the pod template hash.
      */
-    private static ObjectRef workloadOf(JsonNode pod) {
+    public static ObjectRef workloadOf(JsonNode pod) {
         JsonNode owner = pod.at("/metadata/ownerReferences/0");
         String name = owner.path("name").asText();
         String suffix = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
@@ -160,10 +160,6 @@ public final class ObjectOwnershipTransfer {
                 ofDeployment ? "Deployment" : owner.path("kind").asText(),
                 pod.at("/metadata/namespace").asText(),
                 ofDeployment ? name.substring(0, name.length() - suffix.length()) : name);
-    }
-
-    public static boolean isShareable(ObjectRef ref) {
-        return ObjectIds.mayBeShared(ref.id());
     }
 
     private static Stream<InventoryEntry> siblings(AppInventory inventory, ComponentKey component) {

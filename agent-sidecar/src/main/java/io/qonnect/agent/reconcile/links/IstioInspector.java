@@ -21,7 +21,7 @@ import java.util.Optional;
 /** Reads the state of this cluster's Istio on which links depend. */
 final class IstioInspector {
 
-    /** The time within which proxies find an istiod that has returned. Envoy waits up to 30 s between attempts. */
+    /** The time within which proxies find an istiod that has returned. Envoy waits up to 30 s between attempts ({@code RetryMaxDelayMs}). */
     private static final Duration RECONNECTION = Duration.ofSeconds(40);
 
     private static final String ISTIOD = "app=istiod";

@@ -50,6 +50,17 @@ public final class DroppedObjectInspector {
 
     /** Returns a note for each of the dropped objects that must stay. */
     public List<ObjectNote> staying(List<ObjectRef> refs, boolean available) throws ApiFailure {
+        List<ObjectNote> notes = new ArrayList<>(neededToServe(refs, available));
+        LeavingPodFinder pods = new LeavingPodFinder(api, command, refs);
+        for (ObjectRef ref : refs) {
+            pods.selectedBy(ref)
+                    .ifPresent(pod -> notes.add(
+                            note(ref.id(), new DroppedObjectPolicy.Stay(DroppedObjectPolicy.Cause.InUse, pod))));
+        }
+        return notes;
+    }
+
+    private List<ObjectNote> neededToServe(List<ObjectRef> refs, boolean available) throws ApiFailure {
         boolean fenced = command.lastReport() != null;
         boolean hasClaims = ObsoleteObjectFinder.hasClaims(entry);
         List<JsonNode> live = new ArrayList<>();
@@ -71,7 +82,7 @@ public final class DroppedObjectInspector {
             String id = ObjectIds.of(object);
             dropped.add(new DroppedObjectPolicy.Dropped(
                     id, ObjectUseFinder.usedBy(object, live, command.objects()), successorsWithoutAddress(object)));
-            if (ObjectIds.isShareable(id) || ObjectIds.isClaim(id)) {
+            if (!ObjectIds.needsHandover(id) || ObjectIds.isClaim(id)) {
                 usable.add(id);
             }
         }

@@ -90,8 +90,8 @@ public final class DroppedObjectPolicy {
     }
 
     /**
-     * Whether an object may stay at all. A Job may not, as its work would be done twice. A policy, a right or an
-     * autoscaler may not, as it would work against the new version.
+     * Whether an object may stay to serve. A Job may not, as its work would be done twice. A policy, a right or an
+     * autoscaler may not, as it would work against the new version. {@link LeavingPodFinder} finds the policies that do not.
      *
      * @param withoutOverlap whether an old and a new workload must not run at the same time
      */

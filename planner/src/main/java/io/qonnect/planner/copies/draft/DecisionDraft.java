@@ -488,7 +488,7 @@ public final class DecisionDraft {
         return was != CopyState.Preparing
                 && !others.isEmpty()
                 && entry.all().stream()
-                        .filter(id -> !ObjectIds.isShareable(id) && wanted.contains(id))
+                        .filter(id -> ObjectIds.needsHandover(id) && wanted.contains(id))
                         .anyMatch(id -> others.stream().noneMatch(other -> objects.keepsListing(other, id)));
     }
 

@@ -68,7 +68,7 @@ public final class CallReadiness {
                                 || (ComponentData.hasData(draft, old) && RecentState.mayStillServe(draft, old))))
                 .flatMap(old -> Stream.of(
                                 RecentState.missingAddress(draft, old, copy).stream(),
-                                MeshPlacement.lostProxy(draft, copy).stream(),
+                                CopyProxies.lostProxy(draft, copy).stream(),
                                 readiness.missingCallers(old),
                                 readiness.missingProviders(old))
                         .flatMap(reasons -> reasons));

@@ -117,7 +117,7 @@ public final class ComponentData {
         return !donor.usedClaims().isEmpty()
                 && draft.objects.of(donor).all().stream()
                         .anyMatch(id -> ObjectIds.isCustom(id)
-                                && !ObjectIds.isShareable(id)
+                                && ObjectIds.needsHandover(id)
                                 && draft.objects.recipients(donor.component, id).contains(recipient));
     }
 

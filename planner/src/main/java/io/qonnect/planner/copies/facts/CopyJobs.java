@@ -82,8 +82,9 @@ public final class CopyJobs {
                 && copy.jobs().equals(hashOfWantedJobs(draft, copy))
                 && manifests(draft, copy).stream()
                         .map(ObjectIds::of)
-                        .allMatch(id ->
-                                ObjectIds.kind(id).equals("Job") || ObjectIds.isShareable(id) || ObjectIds.isClaim(id));
+                        .allMatch(id -> ObjectIds.kind(id).equals("Job")
+                                || !ObjectIds.needsHandover(id)
+                                || ObjectIds.isClaim(id));
     }
 
     /** Returns the hash of the Jobs that the newest wish gives the copy's component; null = there are none. */

@@ -1,10 +1,6 @@
 package io.qonnect.planner.copies.facts;
 
 import io.qonnect.kb.application.ComponentSpec;
-import io.qonnect.kb.application.ObjectIds;
-import io.qonnect.kb.application.ObjectScope;
-import io.qonnect.kb.application.SharedObjectFinder;
-import io.qonnect.kb.application.SidecarInjection;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.PendingComponent;
@@ -17,19 +13,16 @@ import io.qonnect.planner.connectivity.ProxyPathCheck;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.AwaitedChange;
-import io.qonnect.planner.copies.input.ObservedCopy;
 import io.qonnect.planner.copies.input.PlanningContext;
 import io.qonnect.planner.needs.ComponentRequirementCheck;
 import io.qonnect.planner.selection.ClusterSelector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps planned moves from costing a component its proxies, its access policies or its calls. */
+/** Keeps a component out of the clusters in which it would lose its proxies, its access policies or its calls. */
 public final class MeshPlacement {
 
     private final DecisionDraft draft;
@@ -47,7 +40,7 @@ public final class MeshPlacement {
         this.paths = new ProxyPathCheck(
                 draft.input.spec(),
                 graph,
-                name -> proxies(draft, name),
+                name -> CopyProxies.of(draft, name),
                 facts::network,
                 cluster -> Optional.ofNullable(facts.servedApi(cluster)));
     }
@@ -68,7 +61,7 @@ public final class MeshPlacement {
                 present != null && present.cluster.equals(cluster) ? Optional.empty() : placement.obstacle(cluster));
         boolean works = present != null
                 && WorkingCopies.works(draft, present)
-                && placement.obstacle(present.cluster).isEmpty();
+                && placement.malfunction(present.cluster).isEmpty();
         return works || left.candidates().stream().anyMatch(candidate -> placement.isOpen(candidate.cluster(), present))
                 ? left
                 : scores;
@@ -85,7 +78,14 @@ public final class MeshPlacement {
     }
 
     private Optional<ClusterRejection> obstacle(String cluster) {
-        if (!hasIstio(draft, cluster).orElse(true) && proxies(draft, component).containsValue(true)) {
+        return AccessPolicyCheck.whyNotIn(draft, component, cluster)
+                .map(why -> new ClusterRejection(cluster, ComponentRequirementCheck.NO_OPERATOR, why))
+                .or(() -> malfunction(cluster));
+    }
+
+    private Optional<ClusterRejection> malfunction(String cluster) {
+        if (!hasIstio(draft, cluster).orElse(true)
+                && CopyProxies.of(draft, component).containsValue(true)) {
             draft.triggers.awaitClusters(List.of(cluster));
             return Optional.of(new ClusterRejection(
                     cluster,
@@ -137,68 +137,7 @@ public final class MeshPlacement {
                         .stream());
     }
 
-    /** Names a workload that has a proxy in a working copy, and none in the copy that would replace it. */
-    public static Optional<String> lostProxy(DecisionDraft draft, CopyDraft successor) {
-        Map<String, Boolean> now = proxies(draft, successor);
-        return draft.copiesOf(successor.slot()).stream()
-                .filter(old -> old != successor && WorkingCopies.works(draft, old))
-                .flatMap(old -> proxies(draft, old).entrySet().stream()
-                        .filter(had -> had.getValue() && !now.getOrDefault(had.getKey(), true))
-                        .map(had -> had.getKey().replace('/', ' ') + " has Istio's proxy in " + old.cluster
-                                + " and none in " + successor.cluster + "; ask for it under spec.namespaceLabels"))
-                .findFirst();
-    }
-
-    /** Names an access policy that a move would part from its pods. Only a version that an earlier release accepted has one. */
-    static Optional<String> partedPolicy(DecisionDraft draft, CopyDraft copy) {
-        List<ComponentSpec> all = draft.input.spec().components();
-        if (all.size() == 1
-                || all.stream()
-                        .flatMap(any -> any.manifests().stream())
-                        .map(ObjectIds::of)
-                        .noneMatch(ObjectScope::isAccessPolicy)) {
-            return Optional.empty();
-        }
-        SharedObjectFinder finder = new SharedObjectFinder(all);
-        List<ComponentSpec> here = all.stream()
-                .filter(any -> SlotSet.chosenClusters(draft, any.name()).contains(copy.cluster)
-                        || any.name().equals(copy.component))
-                .toList();
-        return here.stream()
-                .flatMap(guarded -> finder.missingPolicies(guarded).stream()
-                        .filter(ObjectScope::isAccessPolicy)
-                        .filter(id -> here.stream()
-                                .anyMatch(lister -> ObjectIds.listedBy(lister).contains(id)
-                                        && List.of(guarded.name(), lister.name())
-                                                .contains(copy.component))))
-                .findFirst()
-                .map(id -> id + " would not go with the pods that it protects. Publish the application again");
-    }
-
     private static Optional<Boolean> hasIstio(DecisionDraft draft, String cluster) {
         return Optional.ofNullable(draft.input.facts().servedApi(cluster)).map(ServedApi::hasIstio);
-    }
-
-    private static Map<String, Boolean> proxies(DecisionDraft draft, String component) {
-        return draft.copiesInAllSlots(component).stream()
-                .flatMap(copy -> proxies(draft, copy).entrySet().stream())
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Boolean::logicalOr));
-    }
-
-    /** Returns which workloads of a copy have a proxy. One that the newest version takes out of the mesh counts as having none. */
-    private static Map<String, Boolean> proxies(DecisionDraft draft, CopyDraft copy) {
-        ObservedCopy last = RecentState.lastReport(draft, copy.before);
-        Map<String, Boolean> seen = last == null ? Map.of() : last.proxies();
-        if (!seen.containsValue(true)) {
-            return seen;
-        }
-        Map<String, Boolean> wanted = new TreeMap<>(seen);
-        draft.input
-                .spec()
-                .component(copy.component)
-                .ifPresent(spec -> SidecarInjection.workloads(spec)
-                        .filter(workload -> !SidecarInjection.of(workload, spec).orElse(true))
-                        .forEach(workload -> wanted.replace(ObjectIds.of(workload), false)));
-        return wanted;
     }
 }

@@ -87,7 +87,7 @@ public record MoveHold(PendingReason reason, String cause, String duration) {
                 .map(ObjectNote::message)
                 .reduce((older, newer) -> newer)
                 .or(() -> unconfirmedCanary(draft, copy))
-                .or(() -> MeshPlacement.partedPolicy(draft, copy))
+                .or(() -> AccessPolicyCheck.whyStays(draft, copy))
                 .map(what -> new MoveHold(
                         PendingReason.IN_FORCE,
                         "a move would have dropped what is in force there",

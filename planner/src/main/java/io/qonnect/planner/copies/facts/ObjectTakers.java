@@ -36,7 +36,7 @@ public final class ObjectTakers {
     public static boolean takeEverything(DecisionDraft draft, CopyObjects donor) {
         var takers = draft.input.wish().transfersOrNone().to();
         return donor.all().stream().anyMatch(takers::containsKey)
-                && donor.all().stream().allMatch(id -> takers.containsKey(id) || ObjectIds.isShareable(id));
+                && donor.all().stream().allMatch(id -> takers.containsKey(id) || !ObjectIds.needsHandover(id));
     }
 
     /** Returns the time at which to look at the takers again; Long.MAX_VALUE = nothing is awaited. */

@@ -81,7 +81,7 @@ public record SecretClearance(PlanningInput input) {
         Set<String> listed = ObjectIds.listedBy(component);
         return otherCopies(component, cluster)
                 .anyMatch(donor -> hasSecrets(donor, component)
-                        && donor.all().stream().anyMatch(id -> listed.contains(id) && !ObjectIds.isShareable(id)));
+                        && donor.all().stream().anyMatch(id -> listed.contains(id) && ObjectIds.needsHandover(id)));
     }
 
     /** Whether the user has ruled a cluster out by name. That counts for an entry if its pods exclude the cluster, or if it follows pods that name other clusters. */

@@ -59,7 +59,7 @@ public final class SimObjectInventory {
         List<ObjectRef> listed = KubeObjects.refsOf(command);
         boolean inherits = listed.stream()
                 .map(ObjectRef::id)
-                .anyMatch(id -> !ObjectIds.isShareable(id) && !has(key, id) && serves(app, id));
+                .anyMatch(id -> ObjectIds.needsHandover(id) && !has(key, id) && serves(app, id));
         if (inherits) {
             world.count("objects handed over");
         }

@@ -90,7 +90,7 @@ final class ObjectHandoverRules {
                     copy.component());
         }
         InvariantViolation.unless(
-                ObjectIds.isShareable(id)
+                !ObjectIds.needsHandover(id)
                         || !versions.listsThroughout(app, id, object.generation, Long.MAX_VALUE)
                         || clusters.all().stream().anyMatch(other -> other.inventory.serves(app, id)),
                 Invariant.Handover,

@@ -124,9 +124,9 @@ public final class ApplicationTakeOverRule {
     private List<Source> sources() {
         Map<String, String> givers = draft.input.wish().transfersOrNone().from();
         List<String> wanted = draft.objects.wantedBy(name);
-        boolean onlyShareable = wanted.stream().allMatch(ObjectIds::isShareable);
+        boolean onlyShareable = wanted.stream().noneMatch(ObjectIds::needsHandover);
         return wanted.stream()
-                .filter(id -> onlyShareable || !ObjectIds.isShareable(id))
+                .filter(id -> onlyShareable || ObjectIds.needsHandover(id))
                 .filter(id ->
                         draft.objects.all().stream().noneMatch(own -> own.all().contains(id)))
                 .flatMap(id -> Optional.ofNullable(givers.get(id)).flatMap(giver -> sourceOf(giver, id)).stream())

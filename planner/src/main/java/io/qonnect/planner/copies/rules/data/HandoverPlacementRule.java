@@ -78,9 +78,9 @@ public final class HandoverPlacementRule {
         List<String> ids = objects.objectsToHandOver(donor).stream()
                 .filter(wanted::contains)
                 .toList();
-        return wanted.stream().allMatch(ObjectIds::isShareable)
+        return wanted.stream().noneMatch(ObjectIds::needsHandover)
                 ? ids
-                : ids.stream().filter(id -> !ObjectIds.isShareable(id)).toList();
+                : ids.stream().filter(ObjectIds::needsHandover).toList();
     }
 
     /**

@@ -45,7 +45,7 @@ public final class ObjectHandoverRule {
             heldForOthers.put(copy, heldForOthers(draft, copy));
             if (copy.before != null && copy.before.state().runs()) {
                 handedOver.stream()
-                        .filter(id -> !ObjectIds.isShareable(id))
+                        .filter(ObjectIds::needsHandover)
                         .forEach(offeredByCluster.computeIfAbsent(copy.cluster, none -> new HashSet<>())::add);
             }
         }
@@ -54,9 +54,7 @@ public final class ObjectHandoverRule {
                 CopyObjects entry = draft.objects.of(copy);
                 Set<String> inherited = new HashSet<>(offeredByCluster.getOrDefault(copy.cluster, Set.of()));
                 if (startsAgain(copy) && !draft.input.spec().isExclusive()) {
-                    entry.all().stream()
-                            .filter(id -> !ObjectIds.isShareable(id))
-                            .forEach(inherited::add);
+                    entry.all().stream().filter(ObjectIds::needsHandover).forEach(inherited::add);
                 }
                 draft.objects.put(entry.with(draft.slots.objects(copy.slot()), entry.held(), inherited));
             }

@@ -92,7 +92,7 @@ public final class RetainedClaimRule {
                 && draft.copiesOf(Slot.first(component.name())).stream()
                         .noneMatch(copy -> copy.is(CopyState.Serving) || copy.is(CopyState.Stranded))
                 && draft.objects.wantedBy(component.name()).stream()
-                        .anyMatch(id -> ObjectIds.isCustom(id) && !ObjectIds.isShareable(id))
+                        .anyMatch(id -> ObjectIds.isCustom(id) && ObjectIds.needsHandover(id))
                 && draft.input.spec().components().stream().noneMatch(other -> uses(draft, other, claim.name()));
     }
 }

@@ -14,8 +14,8 @@ import io.qonnect.planner.copies.facts.ApplicationFaultDetector;
 import io.qonnect.planner.copies.facts.CallReadiness;
 import io.qonnect.planner.copies.facts.ComponentData;
 import io.qonnect.planner.copies.facts.CopyJobs;
+import io.qonnect.planner.copies.facts.CopyProxies;
 import io.qonnect.planner.copies.facts.DataMoves;
-import io.qonnect.planner.copies.facts.MeshPlacement;
 import io.qonnect.planner.copies.facts.RecentState;
 import io.qonnect.planner.copies.facts.StuckCopyDetector;
 import io.qonnect.planner.copies.input.ObservedCopy;
@@ -159,7 +159,7 @@ public final class CopyDeadlineRule {
     private static Optional<Failure> lostProxy(DecisionDraft draft, CopyDraft copy, Copy before) {
         return isOutdated(draft, before) || !draft.isConfirmed(copy)
                 ? Optional.empty()
-                : MeshPlacement.lostProxy(draft, copy)
+                : CopyProxies.lostProxy(draft, copy)
                         .map(why -> Failure.own("the move to " + copy.cluster + " was given up: " + why));
     }
 
