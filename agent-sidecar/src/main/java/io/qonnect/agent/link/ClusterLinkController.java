@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
@@ -69,8 +70,7 @@ public final class ClusterLinkController {
         /** The routes of the last cross-cluster links that were applied completely; null = no attempt has ended yet. */
         private @Nullable List<ServiceRoute> routes;
 
-        /** The {@link Links#meshExports} of the last links that were applied completely. */
-        private Map<String, Boolean> meshExports = Map.of();
+        private final ExportStandby standby = new ExportStandby();
 
         private @Nullable String problem;
         private @Nullable LinkReport reported;
@@ -117,6 +117,10 @@ public final class ClusterLinkController {
                     application,
                     links.stamp().text());
             return;
+        }
+        if (!links.meshExports().equals(state.newest.meshExports())) {
+            // the first step out of a standby may equal what is applied, and must still start the wait
+            state.tried = null;
         }
         state.newest = links;
         boolean servicesReleased = linked.recordLinks(links);
@@ -190,7 +194,7 @@ public final class ClusterLinkController {
             return;
         }
         boolean used = loop.runs(application) || state.newest.guests().stream().anyMatch(loop::runs);
-        Links wanted = used ? state.newest : Links.none(application);
+        Links wanted = used ? state.standby.nextStep(state.newest) : Links.none(application);
         if (wanted.equals(state.tried)) {
             return;
         }
@@ -232,7 +236,8 @@ public final class ClusterLinkController {
         }
         if (failure == null) {
             state.routes = links.routes();
-            state.meshExports = links.meshExports();
+            state.standby.onApplied(links, state.newest);
+            exportLater(links, state);
             state.problem = null;
             state.failures = 0;
         } else {
@@ -240,6 +245,16 @@ public final class ClusterLinkController {
             failed(application, state, failure);
         }
         report(application);
+    }
+
+    private void exportLater(Links applied, State state) {
+        Set<String> waiting = state.standby.waiting(state.newest);
+        if (!waiting.isEmpty() && applied.equals(state.tried)) {
+            taskExecutor.later(ExportStandby.GATEWAY_SETUP_MILLIS, () -> {
+                state.standby.onGatewaySetUp(waiting, state.newest);
+                applyIfDue(applied.application());
+            });
+        }
     }
 
     private void removeNamespace(AppKey application, int attempt) {
@@ -301,7 +316,7 @@ public final class ClusterLinkController {
         Map<String, ServiceEndpoints> endpoints =
                 new TreeMap<>(exports == null ? Map.of() : exports.apply(application));
         state.newest.meshExports().keySet().stream()
-                .filter(service -> state.meshExports.getOrDefault(service, true))
+                .filter(state.standby::isOnStandby)
                 .forEach(service -> endpoints.computeIfPresent(service, (name, known) -> known.onStandby()));
         LinkReport report = new LinkReport(application, state.routes, endpoints, state.problem);
         if (!report.equals(state.reported)) {

@@ -376,6 +376,7 @@ final class ComponentApplier {
                 }
             }
             boolean alreadyApplied = live.isPresent()
+                    && (!ObjectIds.mayBeShared(ref.id()) || objectLabels.isOf(live.get(), command.component()))
                     && objectLabels.hasStamp(live.get(), command.stamp())
                     && !FencedWorkloadMarker.isPrepared(live.get());
             if (alreadyApplied) {

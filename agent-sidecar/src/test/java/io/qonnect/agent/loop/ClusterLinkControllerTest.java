@@ -16,6 +16,7 @@ import io.qonnect.agent.reconcile.links.ClusterLinkNamespaceManager;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.LinkLabels;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
@@ -269,8 +270,7 @@ class ClusterLinkControllerTest {
         ObjectNode deployment = object(istiod);
         deployment.withObject("/metadata/labels").put("app", "istiod");
         api.apply(deployment, true);
-        ObjectNode export = link(new ObjectRef("v1", "Service", "shop", "back-qonnect"));
-        export.withObject("/metadata/labels").put(Links.EXPORT, "back").put(Links.WITH_IDENTITIES, "true");
+        ObjectNode export = meshExport();
         controller.listed(application -> Map.of("back", ServiceEndpoints.NONE));
 
         links("here", export);
@@ -305,5 +305,28 @@ class ClusterLinkControllerTest {
         api.apply(ofMesh, true);
         threads.pass(60_000);
         assertThat(api.find(own)).isEmpty();
+    }
+
+    @Test
+    void standbyEndsWhenTheGatewayHasHadTimeToLearnOfThePods() {
+        ObjectNode waiting = meshExport();
+        waiting.withObject("/metadata/labels").put(LinkLabels.STANDBY, "true");
+        controller.listed(application -> Map.of("back", ServiceEndpoints.NONE));
+        links("far", waiting);
+
+        ObjectRef export = new ObjectRef(LinkObjectKind.SERVICE_EXPORT.apiVersion(), "ServiceExport", "shop", "back");
+        links("far", meshExport(), link(export));
+        assertThat(api.find(export)).isEmpty();
+        assertThat(reports.links.orElseThrow().exports()).containsEntry("back", ServiceEndpoints.NONE.onStandby());
+
+        threads.pass(5_000);
+        assertThat(api.find(export)).isPresent();
+        assertThat(reports.links.orElseThrow().exports()).containsEntry("back", ServiceEndpoints.NONE);
+    }
+
+    private static ObjectNode meshExport() {
+        ObjectNode export = link(new ObjectRef("v1", "Service", "shop", "back-qonnect"));
+        export.withObject("/metadata/labels").put(Links.EXPORT, "back").put(Links.WITH_IDENTITIES, "true");
+        return export;
     }
 }

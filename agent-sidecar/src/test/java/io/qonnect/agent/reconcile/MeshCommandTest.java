@@ -145,4 +145,14 @@ class MeshCommandTest {
 
         assertThat(act(stop).phase()).isEqualTo(CommandOutcome.Phase.ObjectsGone);
     }
+
+    @Test
+    void policyThatAnotherComponentWroteInTheSameDecisionHasNotDrifted() {
+        Command web = web().withShared(List.of(object(POLICY)));
+        act(command("other", Command.Action.Run, POLICY).withStamp(web.stamp()));
+        act(web);
+        act(command("other", Command.Action.Stop));
+
+        assertThat(act(web).found()).isEmpty();
+    }
 }

@@ -39,6 +39,7 @@ final class MeshShop {
     private static final List<String> MESH_OBJECTS = List.of(
             object(SECURITY, "PeerAuthentication", "default", "mtls: {mode: STRICT}"),
             object(SECURITY, "AuthorizationPolicy", "deny-all", ""),
+            object(NETWORKING, "Sidecar", "default", "egress: [{hosts: ['./*']}]"),
             object(
                     SECURITY,
                     "AuthorizationPolicy",
@@ -174,8 +175,11 @@ final class MeshShop {
                 .filter(i -> inMesh && listers.get(i).equals(component))
                 .mapToObj(MESH_OBJECTS::get)
                 .forEach(manifests::add);
+        // callers do not fail over while their agent restarts, since the test calls every pod of theirs, also one that
+        // ends
         List<String> tiers = Stream.of(places.getOrDefault(component, "").replaceFirst("-.*", ""), "cloud")
                 .distinct()
+                .limit(CALLERS.contains(component) ? 1 : 2)
                 .toList();
 
         return "{name: %s, tier: %s, manifests: %s}".formatted(component, tiers, manifests);

@@ -26,6 +26,9 @@ public final class LinkLabels {
     /** Label of an exported Service whose copy is not meant to get calls. Callers in other clusters switch to a copy only after its agent has applied links without this label. */
     public static final String STANDBY = "qonnect.io/standby";
 
+    /** The label with the name of the component that an object or pod belongs to. */
+    public static final String COMPONENT = "qonnect.io/component";
+
     /** Label of a generated DestinationRule that the agent leaves out if somebody else's rule covers the host. */
     public static final String DEFAULT_RULE = "qonnect.io/default-rule";
 

@@ -1,7 +1,10 @@
 package io.qonnect.planner.connectivity;
 
 import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.link.Endpoint;
+import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.planner.connectivity.driver.ServiceLink;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,5 +24,20 @@ record CallTarget(
 
     String cluster() {
         return copy.cluster();
+    }
+
+    /**
+     * Leaves out the pods of components whose target is another cluster. A cluster reports all pods of a Service, also those of a copy that
+     * arrives or leaves. Istio would give their WorkloadEntries to every Service with a matching selector, whose calls the gateway does not pass on.
+     */
+    CallTarget withoutPodsCalledElsewhere(List<CallTarget> all) {
+        List<Endpoint> called = link.endpoints().stream()
+                .filter(pod -> all.stream()
+                        .noneMatch(other -> !other.cluster().equals(cluster())
+                                && other.copy.component().equals(pod.labels().get(LinkLabels.COMPONENT))))
+                .toList();
+        return called.isEmpty()
+                ? this
+                : new CallTarget(copy, new ServiceLink(link.service(), link.way(), link.to(), called), empty, runnerUp);
     }
 }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the copies that receive one cluster's calls to a Service. Within a slot, {@link CallTargetRanking} decides, so
@@ -63,7 +64,9 @@ final class CallTargetChooser {
         return best(served ? List.of() : copies.former())
                 .filter(former -> !former.empty() || desiredTargets.isEmpty())
                 .map(List::of)
-                .orElse(desiredTargets);
+                .orElseGet(() -> desiredTargets.stream()
+                        .map(target -> target.withoutPodsCalledElsewhere(desiredTargets))
+                        .toList());
     }
 
     /** Returns the best copy of the best slot, with that of the second best slot as its runner-up; empty = none is reachable. */
@@ -108,10 +111,15 @@ final class CallTargetChooser {
                 .or(() -> reached.stream().findFirst());
     }
 
-    /** Whether another cluster has yet to confirm that its mesh passes calls on to a copy. */
+    /** Whether another cluster has yet to confirm that its mesh passes calls on to a copy. All Services of the copy count, since they switch together. */
     private boolean isOnStandby(CallTarget target) {
+        CallGraph graph = context.calls(target.copy().generation());
+        Stream<ProvidedService> ofCopy = graph.services().stream()
+                .filter(any -> graph.providers(any).contains(target.copy().component()));
         return target.link().way() != NetworkPath.LOCAL
-                && context.endpoints(target.cluster(), service.name()).standby();
+                && Stream.concat(Stream.of(service), ofCopy)
+                        .anyMatch(any ->
+                                context.endpoints(target.cluster(), any.name()).standby());
     }
 
     private List<CallTarget> reached(List<Copy> ranked) {

@@ -191,4 +191,43 @@ class MeshLinksTest {
             assertThat(fixture.links("a", CALLER, PROVIDER).routes()).hasSize(1);
         }
     }
+
+    /** The Service {@code all} selects the pods of both reviews and ratings. A wrong entry of it would also get the calls to {@code reviews}. */
+    @ParameterizedTest
+    @CsvSource({
+        "Preparing, true, false",
+        "Serving, true, false",
+        "Serving, false, true",
+        "Draining, true, false",
+        "Retired, false, false"
+    })
+    void serviceOfSeveralComponentsLeadsOnlyToCopiesThatTakeCalls(String state, boolean standby, boolean called) {
+        String all =
+                "{apiVersion: v1, kind: Service, metadata: {name: all}, spec: {selector: {role: api}, ports: [{name: http, port: 9080}]}}";
+        publish(MeshFixture.read("components: "
+                + List.of(
+                        MeshFixture.component("productpage", INJECT, ""),
+                        MeshFixture.component("reviews", "role: api", "", all),
+                        MeshFixture.component("ratings", "role: api", ""))));
+        fixture.reports(
+                "b",
+                "all",
+                ServiceEndpoints.of(List.of(podOf("reviews", "10.2.0.5"), podOf("ratings", "10.2.0.6")), List.of()));
+        fixture.reports("b", "reviews", standby ? POD.onStandby() : POD);
+        List.of("all", "reviews")
+                .forEach(service -> fixture.reports("a", service, LinkFixture.pod("10.1.0.5", "192.0.2.1")));
+
+        Links links = fixture.links("a", CALLER, "ratings@b:Serving", "reviews@a:Serving", "reviews@b:" + state);
+
+        List<String> addresses = links.objects().stream()
+                .map(entry -> entry.at("/spec/address").asText())
+                .toList();
+        assertThat(addresses).contains("10.2.0.6");
+        assertThat(addresses.contains("10.2.0.5")).isEqualTo(called);
+    }
+
+    private static Endpoint podOf(String component, String address) {
+        return new Endpoint(
+                address, Map.of("http", 9080), null, "default", Map.of(), Map.of("qonnect.io/component", component));
+    }
 }

@@ -1,6 +1,7 @@
 package io.qonnect.testbed.real;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.ComponentKey;
 import java.util.List;
@@ -38,7 +39,7 @@ final class ExportingClusterRanker {
                 "/",
                 service.at("/metadata/namespace").asText(),
                 labels.path("qonnect.io/application").asText(),
-                labels.path(labels.has(Links.LINK) ? Links.LINK : "qonnect.io/component")
+                labels.path(labels.has(Links.LINK) ? Links.LINK : LinkLabels.COMPONENT)
                         .asText()));
         int place = exporting == null ? 0 : exporting.indexOf(cluster);
         return place < 0 ? LAST : place;

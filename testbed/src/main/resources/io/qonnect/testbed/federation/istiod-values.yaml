@@ -9,6 +9,8 @@ env:
   PILOT_ENABLE_METADATA_EXCHANGE: "false"
   PILOT_ENABLE_ALPN_FILTER: "false"
   ENABLE_MCS_SERVICE_DISCOVERY: "true"
+  # Otherwise proxies call the gateway of another network for pods that are not ready.
+  PILOT_AUTO_SEND_UNHEALTHY_ENDPOINTS: "false"
 meshConfig:
   accessLogFile: /dev/stdout
   defaultConfig:

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.ObjectOwner;
+import io.qonnect.kb.link.LinkLabels;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -19,7 +20,7 @@ public final class OwnershipLabeler {
     public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
     public static final String QONNECT = "qonnect";
     public static final String APPLICATION = "qonnect.io/application";
-    public static final String COMPONENT = "qonnect.io/component";
+    public static final String COMPONENT = LinkLabels.COMPONENT;
     public static final String SYSTEM = "qonnect.io/system";
     public static final String STAMP = "qonnect.io/stamp";
 
