@@ -27,4 +27,20 @@ public final class KubeObjects {
     public static boolean hasReadyPod(JsonNode deployment) {
         return deployment.at("/status/readyReplicas").asInt() > 0;
     }
+
+    /**
+     * Returns the workload that owns a pod. A Deployment is derived from the name of its ReplicaSet, which consists of
+     * the Deployment's name and the pod template hash.
+     */
+    public static ObjectRef workloadOf(JsonNode pod) {
+        JsonNode owner = pod.at("/metadata/ownerReferences/0");
+        String name = owner.path("name").asText();
+        String suffix = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
+        boolean ofDeployment = owner.path("kind").asText().equals("ReplicaSet") && name.endsWith(suffix);
+        return new ObjectRef(
+                owner.path("apiVersion").asText(),
+                ofDeployment ? "Deployment" : owner.path("kind").asText(),
+                pod.at("/metadata/namespace").asText(),
+                ofDeployment ? name.substring(0, name.length() - suffix.length()) : name);
+    }
 }

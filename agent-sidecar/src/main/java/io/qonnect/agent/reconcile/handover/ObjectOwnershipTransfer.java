@@ -138,28 +138,12 @@ public final class ObjectOwnershipTransfer {
 
     /** Returns whether a pod with a component's labels belongs to a workload that is not the component's any more. */
     public static boolean isGivenUp(JsonNode pod, ComponentKey component, AppInventory inventory) {
-        ObjectRef workload = workloadOf(pod);
+        ObjectRef workload = KubeObjects.workloadOf(pod);
         InventoryEntry own = inventory.components().get(component.component());
         return (own != null && own.gaveUp(workload))
                 || siblings(inventory, component)
                         .flatMap(other -> other.objects().stream())
                         .anyMatch(workload::isOrIsRunOf);
-    }
-
-    /**
-     * Returns the workload that owns a pod. A Deployment is derived from the name of its ReplicaSet, which consists of
-     * the Deployment's name and the pod template hash.
-     */
-    public static ObjectRef workloadOf(JsonNode pod) {
-        JsonNode owner = pod.at("/metadata/ownerReferences/0");
-        String name = owner.path("name").asText();
-        String suffix = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
-        boolean ofDeployment = owner.path("kind").asText().equals("ReplicaSet") && name.endsWith(suffix);
-        return new ObjectRef(
-                owner.path("apiVersion").asText(),
-                ofDeployment ? "Deployment" : owner.path("kind").asText(),
-                pod.at("/metadata/namespace").asText(),
-                ofDeployment ? name.substring(0, name.length() - suffix.length()) : name);
     }
 
     private static Stream<InventoryEntry> siblings(AppInventory inventory, ComponentKey component) {

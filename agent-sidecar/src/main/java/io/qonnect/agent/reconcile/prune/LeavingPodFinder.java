@@ -6,7 +6,6 @@ import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.KubeObjects;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
-import io.qonnect.agent.reconcile.handover.ObjectOwnershipTransfer;
 import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.command.Command;
 import java.util.List;
@@ -45,7 +44,7 @@ record LeavingPodFinder(MemberClusterApi api, Command command, List<ObjectRef> d
     }
 
     private boolean leaves(JsonNode pod) throws ApiFailure {
-        ObjectRef workload = ObjectOwnershipTransfer.workloadOf(pod);
+        ObjectRef workload = KubeObjects.workloadOf(pod);
         return KubeObjects.isBeingDeleted(pod)
                 || dropped.stream().anyMatch(workload::isSameObjectAs)
                 || (ObsoleteObjectFinder.isWorkload(workload)
