@@ -47,6 +47,7 @@ class SidecarIT {
     private IstioMesh mesh;
     private List<MeshShop> shops;
     private Set<String> inOneCluster = Set.of();
+    private boolean hasRemoteSecrets;
 
     @BeforeAll
     void start() throws IOException {
@@ -99,14 +100,14 @@ class SidecarIT {
     @Test
     @Order(3)
     void everyPlacementGivesTheseAnswersWithRemoteSecrets() {
-        mesh.addRemoteSecrets();
-        mesh.useDriver(ConnectivityDriverType.ISTIO_MULTICLUSTER);
+        useRemoteSecrets();
         tryRandomPlacements();
     }
 
     @Test
     @Order(4)
     void callsInsideAndOutsideTheMeshFollowTheirProviders() {
+        useRemoteSecrets();
         MeshShop plain = new MeshShop(real, "plain", false);
         plain.publish(providersIn(CLOUD, FOG));
         place(providersIn(CLOUD, FOG));
@@ -124,6 +125,7 @@ class SidecarIT {
     @Test
     @Order(5)
     void noCallGoesToADeadClusterAfterTheFailover() {
+        useRemoteSecrets();
         place(providersIn(EDGE, EDGE));
 
         real.federation().killCluster(EDGE);
@@ -133,6 +135,14 @@ class SidecarIT {
         assertNoCallFails(traffic -> real.await(
                 "400 calls",
                 () -> traffic.answersOf(MeshShop.CALLERS).values().stream().reduce(0, Integer::sum) >= 400));
+    }
+
+    private void useRemoteSecrets() {
+        if (!hasRemoteSecrets) {
+            mesh.addRemoteSecrets();
+            mesh.useDriver(ConnectivityDriverType.ISTIO_MULTICLUSTER);
+            hasRemoteSecrets = true;
+        }
     }
 
     private void tryRandomPlacements() {
