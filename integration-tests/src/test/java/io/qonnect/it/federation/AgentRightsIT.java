@@ -70,8 +70,17 @@ class AgentRightsIT {
                 camel.apache.org/kamelets: create delete get list patch watch
                 camel.apache.org/pipes: create delete get list patch watch
                 coordination.k8s.io/leases: create delete get list patch update watch
+                discovery.k8s.io/endpointslices: delete get
                 events.k8s.io/events: create patch
+                gateway.networking.k8s.io/gateways: delete get
+                gateway.networking.k8s.io/grpcroutes: delete get
+                gateway.networking.k8s.io/httproutes: delete get
                 keda.sh/scaledobjects: get patch
+                multicluster.x-k8s.io/serviceexports: delete get
+                net.gke.io/serviceexports: delete get
+                networking.istio.io/destinationrules: delete get
+                networking.istio.io/virtualservices: delete get
+                networking.istio.io/workloadentries: delete get
                 networking.k8s.io/ingresses: create delete get list patch watch
                 networking.k8s.io/networkpolicies: create delete get list patch watch
                 policy/poddisruptionbudgets: create delete get list patch watch

@@ -175,8 +175,7 @@ final class MeshShop {
                 .filter(i -> inMesh && listers.get(i).equals(component))
                 .mapToObj(MESH_OBJECTS::get)
                 .forEach(manifests::add);
-        // callers do not fail over while their agent restarts, since the test calls every pod of theirs, also one that
-        // ends
+        // a caller never fails over, because the test would count the calls to its ending pod
         List<String> tiers = Stream.of(places.getOrDefault(component, "").replaceFirst("-.*", ""), "cloud")
                 .distinct()
                 .limit(CALLERS.contains(component) ? 1 : 2)

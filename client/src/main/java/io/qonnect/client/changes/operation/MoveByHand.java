@@ -189,8 +189,12 @@ public record MoveByHand(
         }
         FilterInput input =
                 FilterInput.of(admitted.component(component).orElseThrow(), admitted.qos(), profile, runsThere);
-        return ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no
-                ? Optional.of(no.text())
+        if (ClusterFilterChain.check(input).feasibility() instanceof Feasibility.Infeasible no) {
+            return Optional.of(no.text());
+        }
+        // a profile stays ready for longer than the lead waits for heartbeats
+        return view.silences().isLost(profile.cluster())
+                ? Optional.of(profile.cluster() + " is lost.")
                 : Optional.empty();
     }
 

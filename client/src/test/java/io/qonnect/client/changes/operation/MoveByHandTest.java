@@ -27,6 +27,7 @@ import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.name.AppKey;
@@ -294,5 +295,24 @@ class MoveByHandTest {
         assertThatThrownBy(() -> move(spec, "fog-cost"))
                 .hasMessageContaining("web cannot move to fog-cost")
                 .hasMessageContaining("Slot 2: ");
+    }
+
+    @Test
+    void refusesALostClusterWhoseProfileIsStillReady() {
+        ApplicationSpec spec = serving("");
+        view.silences().acceptHeartbeat("fog-cost", Heartbeat.builder(250).build(), 60_000);
+        view.silences().acceptHeartbeat("fog-energy", Heartbeat.builder(250).build(), 70_000);
+        take(
+                Topics.DECISIONS,
+                "",
+                Decision.change(new Stamp(1, 2), "t", "qonnect", Instant.EPOCH, "lead")
+                        .application(AppKey.parse("till"))
+                        .generation(1)
+                        .outages(List.of(new Outage("web", "fog-cost", true, Instant.ofEpochSecond(60), null, null)))
+                        .build());
+
+        assertThatThrownBy(() -> move(spec, "fog-cost"))
+                .isInstanceOf(RequestFailed.class)
+                .hasMessageContaining("fog-cost is lost");
     }
 }
