@@ -2,6 +2,7 @@ package io.qonnect.admission.application;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.admission.manifest.HookFilter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterAffinity;
 import io.qonnect.kb.application.ComponentSpec;
@@ -55,6 +56,9 @@ public final class ApplicationExporter {
                         .namespaceLabels()
                         .forEach((name, value) ->
                                 body.withObjectProperty("namespaceLabels").put(name, value)));
+        if (spec.ordersHooks()) {
+            body.put("hooks", HookFilter.ORDERED);
+        }
         if (!spec.claims().isEmpty()) {
             ObjectNode claims = body.putObject("claims");
             spec.claims().forEach((name, policy) -> claims.put(name, policy.name()));

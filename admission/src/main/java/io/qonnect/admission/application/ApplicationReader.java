@@ -45,13 +45,14 @@ public final class ApplicationReader {
     private static final Pattern RESERVED = Pattern.compile("default|istio-system|kube-.*|qonnect.*");
 
     private final ValueChecks checks = new ValueChecks(new ProblemCollector());
-    private final HookFilter hooks = new HookFilter();
+    private final HookFilter hooks;
     private final LocatedValue root;
     private final @Nullable PaperFormatConverter paper;
 
     private ApplicationReader(LocatedValue root, @Nullable PaperFormatConverter paper) {
         this.root = root;
         this.paper = paper;
+        this.hooks = new HookFilter(root.value().at("/spec/hooks").asText().equals(HookFilter.ORDERED));
     }
 
     /** Returns the normalised application, or all syntax and validation problems in order of lines. */
@@ -217,6 +218,18 @@ public final class ApplicationReader {
     }
 
     private Optional<ApplicationSpec> spec(LocatedValue at, Optional<AppKey> key) {
+        Optional<LocatedValue> source = at.field("source");
+        if (source.isPresent()) {
+            checks.add(
+                    source.get()
+                            .problem(
+                                    ErrorCodes.FIELD_NOT_ENFORCED,
+                                    "names a chart or files, which only the command line renders",
+                                    "a published application holds its objects under manifests",
+                                    "Publish it with `qonnect publish -f`, or commit what `qonnect publish -f FILE --dry-run=client -o yaml` prints"));
+            return Optional.empty();
+        }
+        at.field("hooks").ifPresent(policy -> checks.oneOf(policy, Map.of(HookFilter.ORDERED, true)));
         checks.fields(
                 at,
                 List.of(
@@ -225,6 +238,8 @@ public final class ApplicationReader {
                         "startDeadline",
                         "adopt",
                         "namespaceLabels",
+                        "hooks",
+                        "source",
                         "claims",
                         "qos",
                         "failover",
@@ -326,6 +341,7 @@ public final class ApplicationReader {
                     .startDeadlineSeconds(draft.startDeadline().orElse(startDeadline))
                     .adopt(draft.adopt().orElse(adopt))
                     .namespaceLabels(namespaceLabels)
+                    .orderedHooks(hooks.isOrdered())
                     .ignoreDifferences(new IgnoredFieldsReader(checks, draft, fencing == Fencing.Strict).read())
                     .serviceLevel(draft.serviceLevel().orElse(null))
                     .spread(draft.spread().orElse(null))

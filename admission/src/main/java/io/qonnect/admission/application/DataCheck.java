@@ -69,7 +69,10 @@ final class DataCheck {
         DataStoreCheck stores = new DataStoreCheck(checks, drafts, spec);
         for (UnresolvedComponent draft : withData) {
             draft.name().flatMap(spec::component).ifPresent(component -> {
-                draft.manifests().forEach(object -> checkObject(draft, object));
+                // a move waits for hooks, and leaves none behind
+                draft.manifests().stream()
+                        .filter(object -> !component.hookJobs().contains(object.object()))
+                        .forEach(object -> checkObject(draft, object));
                 checkSpread(draft);
                 claims.check(draft, component);
                 stores.check(draft, component);

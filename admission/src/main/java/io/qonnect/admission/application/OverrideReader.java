@@ -89,7 +89,7 @@ final class OverrideReader {
         }
         ValueChecks ofResult = new ValueChecks(new ProblemCollector());
         new ManifestReader(
-                        ofResult, Optional.of(patched.at("/metadata/namespace").asText()), new HookFilter())
+                        ofResult, Optional.of(patched.at("/metadata/namespace").asText()), new HookFilter(false))
                 .read(LocatedValue.withoutPosition(
                         Json.mapper().createArrayNode().add(patched)));
         ofResult.problems()

@@ -11,6 +11,7 @@ import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.manifest.ClaimMountFinder;
+import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.application.manifest.ManifestKind;
 import io.qonnect.kb.camel.CamelScheduleDetector;
 import io.qonnect.kb.problem.ErrorCodes;
@@ -146,7 +147,7 @@ final class SpreadCheck {
                 "with clusters: " + spread.clusters() + ", every run would start in " + spread.clusters() + " clusters";
         String fix = "Give it a component without spread, or write clusters: All for a run at each site";
         for (Manifest object : draft.manifests()) {
-            if (object.kind() == ManifestKind.CronJob) {
+            if (object.kind() == ManifestKind.CronJob || (spec.ordersHooks() && Hooks.isJob(object.object()))) {
                 refuse(object.at(), "is " + object.id(), why, fix);
             } else if (onlyJobs && object.kind() == ManifestKind.Job) {
                 refuse(object.at(), "is " + object.id() + ", in a component that runs nothing but Jobs", why, fix);

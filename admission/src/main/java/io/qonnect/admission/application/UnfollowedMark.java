@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.application.manifest.ToolMarks.Effect;
 import io.qonnect.kb.application.manifest.ToolMarks.Mark;
@@ -32,6 +33,11 @@ public record UnfollowedMark(String tool, String written, boolean asksForOrder, 
         for (ComponentSpec component : spec.components()) {
             for (JsonNode object : component.manifests()) {
                 for (Mark mark : ToolMarks.of(object)) {
+                    if (component.orderedHooks()
+                            && Hooks.isHook(object)
+                            && (mark.isHook() || mark.key().equals(ToolMarks.SYNC_WAVE))) {
+                        continue;
+                    }
                     // FormatConversion has a note for the hooks of Helm
                     if (mark.effect() == Effect.Unknown
                             || (mark.effect() == Effect.InstallHook

@@ -51,7 +51,8 @@ public final class ChangeAdmission {
         this.kept = kept;
         this.current = namespace.version(key.name());
         Wish asked = wish(request, tenant, current, offset)
-                .published(request.headers().author(), at);
+                .published(request.headers().author(), at)
+                .withRollback(request.headers().rollback());
         this.handover = new ObjectHandover(asked, request, namespace);
         this.limits = tenant.filter(any -> request.spec() != null)
                 .map(own -> new TenantAdmission(own, request, namespace, handover));

@@ -17,11 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Leaves out the objects that Helm, Argo CD or Flux would not apply in an installation, see {@link ToolMarks}. A hook
- * for a deletion may drop a database. Hooks for installations and upgrades are applied like any other object.
+ * for a deletion may drop a database. Hooks for installations and upgrades stay.
  */
 public final class HookFilter {
     /** Number of objects named in a note; further ones are only counted. */
     private static final int MAX_NAMED = 10;
+
+    /** The value of {@code spec.hooks}. */
+    public static final String ORDERED = "Ordered";
 
     private static final String HELM = "Helm";
 
@@ -29,7 +32,17 @@ public final class HookFilter {
     private final Map<String, List<String>> skippedByTool = new TreeMap<>();
     private final List<String> skippedIds = new ArrayList<>();
     private final List<String> helmInstallHooks = new ArrayList<>();
+    private final boolean ordered;
     private int leftOut;
+
+    public HookFilter(boolean ordered) {
+        this.ordered = ordered;
+    }
+
+    /** Whether the hooks that stay run in their stages, and not together with all other objects. */
+    public boolean isOrdered() {
+        return ordered;
+    }
 
     /** Whether the object must be left out. Also remembers the object, so that {@link #withNotes} can name it. */
     boolean shouldSkip(LocatedValue at) {
@@ -43,7 +56,7 @@ public final class HookFilter {
         if (mark.effect() == Effect.InstallHook) {
             // The notes are part of a version's hash. Released versions have one for Helm's hooks alone, so the hooks
             // of other tools are named by UnfollowedMark.
-            if (mark.tool().equals(HELM)) {
+            if (!ordered && mark.tool().equals(HELM)) {
                 helmInstallHooks.add(name);
             }
             return false;

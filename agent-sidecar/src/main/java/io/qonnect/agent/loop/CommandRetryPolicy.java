@@ -40,7 +40,7 @@ final class CommandRetryPolicy {
             case Waiting ->
                 OptionalLong.of(
                         doubled(FIRST_WAITING_MILLIS, Math.max(0, attempts - FAST_WAITING_ATTEMPTS), MAX_RETRY_MILLIS));
-            case Stopping ->
+            case Stopping, Hooks ->
                 OptionalLong.of(
                         attempts < FAST_STOPPING_ATTEMPTS
                                 ? doubled(FIRST_RETRY_MILLIS, attempts, MAX_STOPPING_MILLIS)

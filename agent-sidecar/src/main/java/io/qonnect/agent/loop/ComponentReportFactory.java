@@ -10,6 +10,7 @@ import io.qonnect.agent.observe.ObservedComponentHealth;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.agent.reconcile.command.CommandOutcome;
 import io.qonnect.agent.reconcile.command.CommandOutcome.Phase;
+import io.qonnect.agent.reconcile.command.JobRunPolicy;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
@@ -41,6 +42,10 @@ final class ComponentReportFactory {
             DriftCorrector.@Nullable DriftNotice notice) {
         ObservedComponentHealth verdict =
                 ComponentConditionEvaluator.of(observed, OwnershipLabeler.owner(key), entry.stamp(), entry.objects());
+        if (outcome != null
+                && (outcome.phase() == Phase.Hooks || ComponentReport.HOOK_FAILED.equals(outcome.reason()))) {
+            return ofHooks(key, outcome, entry, observed);
+        }
         if (outcome != null && isFinal(outcome)) {
             // keep the observed pod counts although the command failed, as pods of the previous version of the
             // application may still run
@@ -58,6 +63,37 @@ final class ComponentReportFactory {
         return notice == null || detailedReport.reason() != null
                 ? detailedReport
                 : detailedReport.withReason(notice.reason(), notice.message());
+    }
+
+    /** Returns the report on a stage of hooks. The other pods are only counted, because they may crash until a migration has run. */
+    private static ComponentReport ofHooks(
+            ComponentKey key, CommandOutcome outcome, InventoryEntry entry, ObservedCluster observed) {
+        ObjectOwner owner = OwnershipLabeler.owner(key);
+        List<ObjectRef> jobs =
+                entry.objects().stream().filter(JobRunPolicy::isJob).toList();
+        ObservedComponentHealth pods = ComponentConditionEvaluator.of(
+                observed,
+                owner,
+                entry.stamp(),
+                entry.objects().stream().filter(ref -> !jobs.contains(ref)).toList());
+        HealthIssue issue = ComponentConditionEvaluator.of(observed, owner, entry.stamp(), jobs)
+                .issue();
+        CopyCondition condition = isFinal(outcome) ? CopyCondition.Failed : CopyCondition.Progressing;
+        ComponentReport report = report(
+                key,
+                entry.stamp(),
+                entry.generation(),
+                new ObservedComponentHealth(condition, pods.podsScheduled(), pods.ready(), pods.wanted(), null),
+                outcome);
+        if (issue == null || ComponentReport.HOOKS_DONE.equals(outcome.reason())) {
+            return report;
+        }
+        // a hook that finds no node has not begun, so another cluster may be tried
+        return report.withReason(
+                issue.reason().equals(ComponentReport.UNSCHEDULABLE)
+                        ? issue.reason()
+                        : String.valueOf(outcome.reason()),
+                outcome.message() + " (" + issue.message() + ")");
     }
 
     /**
@@ -154,7 +190,7 @@ final class ComponentReportFactory {
     private static boolean isFinal(CommandOutcome outcome) {
         return switch (outcome.phase()) {
             case Blocked, Refused, Denied, Fenced -> true;
-            case Applied, Stopping, ObjectsGone, Stale, Waiting, Retry -> false;
+            case Applied, Hooks, Stopping, ObjectsGone, Stale, Waiting, Retry -> false;
         };
     }
 

@@ -30,6 +30,7 @@ import io.qonnect.agent.reconcile.links.StandInServiceRegistry;
 import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager;
 import io.qonnect.agent.reconcile.namespace.ApplicationNamespaceManager.NamespaceState;
 import io.qonnect.agent.reconcile.prune.DroppedObjectInspector;
+import io.qonnect.kb.application.manifest.HookStage;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.name.AppKey;
@@ -223,6 +224,10 @@ public final class ComponentReconciler {
                 return CommandOutcome.of(Phase.Blocked, editor.inventory(), "NamespaceNotAllowed", unlabelled.get());
             }
             context.preparation().run();
+            HookStage stage = command.hooks();
+            if (stage != null) {
+                return new HookRunner(api, objectLabels, components, effective, editor, deleter).run(stage);
+            }
             return run(effective, components.attempt(effective, read, editor, deleter), editor, remover, context);
         } catch (ApiFailure | RuntimeException failure) {
             return failed(ApiFailure.of(failure), editor.inventory(), command);

@@ -192,6 +192,10 @@ public record ApplicationSpec(
         return labels.equals(other.labels) && movesByHand().equals(other.movesByHand());
     }
 
+    public boolean ordersHooks() {
+        return components.stream().anyMatch(ComponentSpec::orderedHooks);
+    }
+
     /** Whether any component has the field {@code spread}. */
     public boolean hasSpread() {
         return components.stream().anyMatch(component -> component.spread() != null);

@@ -2,6 +2,7 @@ package io.qonnect.kb.application;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.cluster.Tier;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param data how the data in the component's claims moves with it; null = claims keep the component in their cluster
  * @param overrides patches by cluster label, see {@link ClusterOverrides}
  * @param namespaceLabels the labels that the application wants on its namespace, see {@link SidecarInjection}
+ * @param orderedHooks whether the hooks of the application run in their stages, and not as ordinary objects
  */
 @Value.Builder
 @RecordStyle
@@ -69,7 +71,8 @@ public record ComponentSpec(
         @Nullable Spread spread,
         @Nullable DataSpec data,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterOverride> overrides,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> namespaceLabels)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> namespaceLabels,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orderedHooks)
         implements WithComponentSpec {
     public ComponentSpec {
         namespaceLabels = namespaceLabels == null
@@ -97,6 +100,7 @@ public record ComponentSpec(
                 .connectivity(List.of())
                 .manifests(List.of())
                 .adopt(false)
+                .orderedHooks(false)
                 .shared(List.of())
                 .foreignServices(List.of())
                 .addresses(List.of())
@@ -155,5 +159,10 @@ public record ComponentSpec(
     /** Whether the component runs in one cluster at a time, apart from moves. */
     public boolean runsInOneCluster() {
         return spread == null || spread.clusters() == 1;
+    }
+
+    /** Returns the Jobs that run as ordered hooks. */
+    public List<JsonNode> hookJobs() {
+        return orderedHooks ? manifests.stream().filter(Hooks::isJob).toList() : List.of();
     }
 }

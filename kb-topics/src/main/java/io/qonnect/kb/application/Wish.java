@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param withinQuota the limits, such as {@code cpu}, that the tenant had and did not exceed when this version was
  *     accepted. A rollback to this version must fit into those limits again
  * @param interrupted only in a baseline that a restore has written: how far the next wish had come; otherwise null
+ * @param rollback whether a rollback has published this version, so that its hooks do not run again
  */
 @Value.Builder
 @RecordStyle
@@ -41,7 +42,8 @@ public record Wish(
         @Nullable String owner,
         @Nullable ObjectTransfers transfers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> withinQuota,
-        @Nullable InterruptedRollout interrupted)
+        @Nullable InterruptedRollout interrupted,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rollback)
         implements WithWish {
 
     /** Returns a builder in which all other fields are empty, 0 or false. */
@@ -52,6 +54,7 @@ public record Wish(
                 .hash(hash)
                 .deleted(false)
                 .orphan(false)
+                .rollback(false)
                 .withinQuota(List.of());
     }
 

@@ -64,4 +64,9 @@ public record ServedApi(
     public boolean hasIstio() {
         return kinds.keySet().stream().anyMatch(version -> version.startsWith("networking.istio.io/"));
     }
+
+    /** Whether the agent runs hooks in order. The release that brought this also brought {@link #classes}. */
+    public boolean runsHooks() {
+        return classes != null;
+    }
 }

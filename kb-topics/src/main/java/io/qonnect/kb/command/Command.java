@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.IgnoredFields;
+import io.qonnect.kb.application.manifest.HookStage;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.name.ComponentKey;
@@ -53,6 +54,7 @@ import org.jspecify.annotations.Nullable;
  *     are not in {@code objects}, which the agent would record as running
  * @param lostClaims the claims that the lead knows to have been replaced. The agent only reports them back, as notes
  * @param namespaceLabels the labels that the namespace needs before pods start
+ * @param hooks the stage whose hooks among {@code objects} run in order; null = all objects are applied together
  */
 @Value.Builder
 @RecordStyle
@@ -81,7 +83,8 @@ public record Command(
         @Nullable DataTask data,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<JsonNode> dataObjects,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostClaims,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> namespaceLabels)
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> namespaceLabels,
+        @Nullable HookStage hooks)
         implements WithCommand {
 
     /** Returns a builder in which all other fields are empty, 0 or false. */

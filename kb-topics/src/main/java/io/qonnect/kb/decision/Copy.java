@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeLabels the labels of its nodes by which a site matches; null = there are none
  * @param claimIds the ids that the cluster has reported for the copy's claims, by name
  * @param lostClaims the claims that were replaced without the agent's knowledge, as in a cluster that was set up anew; sorted
+ * @param hooks the hooks that the copy runs or waits for, or those that its site has run; null = none
  */
 @Value.Builder
 @RecordStyle
@@ -95,7 +96,8 @@ public record Copy(
         @Nullable DataTask data,
         @Nullable NodeLabelMatch nodeLabels,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> claimIds,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostClaims) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> lostClaims,
+        @Nullable HookRun hooks) {
 
     public Copy {
         claimIds = claimIds == null || claimIds.isEmpty()

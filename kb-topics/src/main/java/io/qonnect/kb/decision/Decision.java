@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  * @param outages the outages that go on or ended lately, the oldest of each component first; absent in decisions of earlier releases
  * @param rollout how far the wish has reached the spread components; null = the application has none
  * @param data for each component whose data moves with it, its stay and its move
+ * @param hooks the hooks outside the sites; null = the application has no ordered hooks
  */
 @Value.Builder
 @RecordStyle
@@ -92,7 +93,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<UndeclaredCopy> undeclared,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outage> outages,
         @Nullable Rollout rollout,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, DataStatus> data) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, DataStatus> data,
+        @Nullable HookRun hooks) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -114,7 +116,7 @@ public record Decision(
         SpreadChange,
         /** A {@link #Refresh} of a {@link #SpreadChange}. */
         SpreadRefresh,
-        /** A {@link #Change} of copies with overrides. Leads of releases without them would drop the patches, and so must not know this kind. */
+        /** A {@link #Change} with overrides or ordered hooks. Leads of releases without them would drop the patches or repeat the hooks, and so must not know this kind. */
         OverrideChange,
         /** A {@link #Refresh} of an {@link #OverrideChange}. */
         OverrideRefresh,
@@ -177,7 +179,8 @@ public record Decision(
         outages = outages == null ? List.of() : List.copyOf(outages);
         failures = failures == null ? Map.of() : sorted(failures);
         failureCauses = failureCauses == null ? Map.of() : sorted(failureCauses);
-        if (rollout != null
+        if (hooks != null
+                || rollout != null
                 || copies.stream()
                         .anyMatch(copy ->
                                 copy.slotId() != null || !copy.clusterValues().isEmpty())
@@ -186,7 +189,7 @@ public record Decision(
             boolean patched = copies.stream()
                     .flatMap(copy -> copy.clusterValues().keySet().stream())
                     .anyMatch(name -> name.startsWith(ClusterOverrides.PREFIX));
-            kind = patched ? kind.forSpread().forOverrides() : kind.forSpread();
+            kind = patched || hooks != null ? kind.forSpread().forOverrides() : kind.forSpread();
         }
         if (kind != Kind.UNKNOWN && (kind == Kind.Barrier) != (application == null)) {
             throw new IllegalArgumentException("a decision names an application exactly when it is not a barrier");
@@ -263,6 +266,11 @@ public record Decision(
             all.computeIfAbsent(component, none -> new TreeMap<>()).put(cluster, new Failure(cause, message));
         }));
         return all;
+    }
+
+    /** Returns the generation that copies get while waves or hooks hold the newest one back; null = there is none. */
+    public @Nullable Long baseline() {
+        return rollout != null ? rollout.baseline() : hooks != null ? hooks.baseline() : null;
     }
 
     /** Whether the application is deleted, and no cluster has a component or volume claim of it left. */

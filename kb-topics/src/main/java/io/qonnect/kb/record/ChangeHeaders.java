@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param restoredTo for a version from a backup, the clusters to which its tenant had confined it, where empty = all;
  *     null = the version is not from a backup
  * @param needConsent for a version from a backup, the hosts that it could call only with their owner's consent
+ * @param rollback whether the record goes back to an earlier version
  */
 @Value.Builder
 @RecordStyle
@@ -31,7 +32,8 @@ public record ChangeHeaders(
         boolean takeOver,
         Offers offers,
         @Nullable List<String> restoredTo,
-        List<String> needConsent)
+        List<String> needConsent,
+        boolean rollback)
         implements WithChangeHeaders {
     /**
      * The applications of the same owner and namespace from which a version may take objects without {@code adopt}.
@@ -56,6 +58,7 @@ public record ChangeHeaders(
     public static final String LEAVING = "ce_leaving";
     public static final String RESTORED_TO = "ce_restoredto";
     public static final String NEED_CONSENT = "ce_needconsent";
+    public static final String ROLLBACK = "ce_rollback";
     public static final ChangeHeaders NONE = ChangeHeaders.builder().build();
 
     public ChangeHeaders {
@@ -66,7 +69,11 @@ public record ChangeHeaders(
 
     /** Returns a builder in which no header is set. */
     public static ChangeHeadersBuilder builder() {
-        return new ChangeHeadersBuilder().takeOver(false).offers(Offers.NONE).needConsent(List.of());
+        return new ChangeHeadersBuilder()
+                .takeOver(false)
+                .rollback(false)
+                .offers(Offers.NONE)
+                .needConsent(List.of());
     }
 
     /** Returns headers that name the author of a change and expect no particular version of the application. */
@@ -122,6 +129,9 @@ public record ChangeHeaders(
         }
         if (!needConsent.isEmpty()) {
             headers.put(NEED_CONSENT, String.join(",", needConsent));
+        }
+        if (rollback) {
+            headers.put(ROLLBACK, "true");
         }
         return headers;
     }

@@ -176,7 +176,8 @@ public final class RecordHeaders {
                 restored == null ? null : names(restored),
                 entries(headers.lastHeader(ChangeHeaders.NEED_CONSENT))
                         .filter(host -> Stream.of(host.split("\\.", -1)).allMatch(DnsLabel::is))
-                        .toList());
+                        .toList(),
+                "true".equals(truncatedValue(headers.lastHeader(ChangeHeaders.ROLLBACK))));
     }
 
     /** Decodes a list of names that commas separate. Anything that is not a name is left out. */

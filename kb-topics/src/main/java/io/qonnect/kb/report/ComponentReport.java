@@ -100,6 +100,12 @@ public record ComponentReport(
 
     /** Reason code of a component whose pods the enforced quota of its tenant refuses, as it would in every cluster. */
     public static final String TENANT_QUOTA = "TenantQuotaExceeded";
+    /** Reason code of a component that waits for the Job of a hook. */
+    public static final String HOOK_RUNS = "HookRuns";
+    /** Reason code of a component that has run its hooks of a stage, and waits for the lead to begin the next stage. */
+    public static final String HOOKS_DONE = "HooksDone";
+
+    public static final String HOOK_FAILED = "HookFailed";
 
     /** Reason code of a component that gets no permit, because its claims here do not have its current data. */
     public static final String DATA_NOT_CURRENT = "DataNotCurrent";

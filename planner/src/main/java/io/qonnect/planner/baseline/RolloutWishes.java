@@ -1,6 +1,5 @@
 package io.qonnect.planner.baseline;
 
-import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
@@ -20,7 +19,7 @@ public final class RolloutWishes {
     private final TreeMap<Long, Wish> byGeneration = new TreeMap<>();
     private @Nullable Wish stored;
 
-    /** The last wish with spread components that was read from the topic {@code applications}. */
+    /** The last wish with spread components or hooks that was read from the topic {@code applications}. */
     private @Nullable Wish newest;
 
     /** The highest generation that was read from the topic. A starting replica may read it before the decision that names it. */
@@ -28,14 +27,15 @@ public final class RolloutWishes {
 
     private long decidedGeneration = Long.MIN_VALUE;
     private @Nullable Rollout rollout;
+    private @Nullable Long baseline;
 
     /** Takes a record of the topic {@code applications}. */
     public void onWish(Wish wish) {
-        if (hasSpread(wish)) {
+        if (mayBeBaseline(wish)) {
             byGeneration.put(wish.generation(), wish);
             forgetUnneeded();
         }
-        newest = hasSpread(wish) ? wish : null;
+        newest = mayBeBaseline(wish) ? wish : null;
     }
 
     /** Takes a record of the topic {@code baselines}; null = a tombstone. */
@@ -52,6 +52,7 @@ public final class RolloutWishes {
     public void onDecision(Decision effective) {
         decidedGeneration = effective.generation();
         rollout = effective.rollout();
+        baseline = effective.baseline();
         forgetUnneeded();
     }
 
@@ -67,7 +68,7 @@ public final class RolloutWishes {
     }
 
     private boolean isNamed(Long generation) {
-        return rollout != null && (generation == rollout.generation() || generation.equals(rollout.baseline()));
+        return generation.equals(baseline) || (rollout != null && generation == rollout.generation());
     }
 
     /** Returns the record of the topic {@code baselines}; null = there is none. */
@@ -85,8 +86,8 @@ public final class RolloutWishes {
 
     /** Returns the wish that a decision names as its baseline; null = it names none, or that wish is not held. */
     public @Nullable Wish namedBy(@Nullable Decision decision) {
-        Rollout of = decision == null ? null : decision.rollout();
-        return of == null || of.baseline() == null ? null : find(of.baseline());
+        Long named = decision == null ? null : decision.baseline();
+        return named == null ? null : find(named);
     }
 
     /** Returns the baseline to plan with: the one that the decision names, or else the stored one; null = there is none. */
@@ -103,14 +104,19 @@ public final class RolloutWishes {
      * @param effective the newest effective decision; null = there is none
      */
     public boolean isStoredObsolete(@Nullable Wish wish, @Nullable Decision effective) {
-        if (stored == null || (effective != null && effective.rollout() != null && !effective.deleted())) {
+        if (stored == null
+                || (effective != null
+                        && (effective.rollout() != null || effective.hooks() != null)
+                        && !effective.deleted())) {
             return false;
         }
         return (effective != null && effective.deleted() && stored.generation() < effective.generation())
-                || (wish != null && !hasSpread(wish) && stored.generation() < wish.generation());
+                || (wish != null && !mayBeBaseline(wish) && stored.generation() < wish.generation());
     }
 
-    private static boolean hasSpread(Wish wish) {
-        return wish.wanted().filter(ApplicationSpec::hasSpread).isPresent();
+    private static boolean mayBeBaseline(Wish wish) {
+        return wish.wanted()
+                .filter(spec -> spec.hasSpread() || spec.ordersHooks())
+                .isPresent();
     }
 }

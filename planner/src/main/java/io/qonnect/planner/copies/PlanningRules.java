@@ -29,6 +29,8 @@ import io.qonnect.planner.copies.rules.exclusive.ExclusiveStartRule;
 import io.qonnect.planner.copies.rules.exclusive.FenceRecordRule;
 import io.qonnect.planner.copies.rules.failure.BrokenCopyRule;
 import io.qonnect.planner.copies.rules.failure.CopyDeadlineRule;
+import io.qonnect.planner.copies.rules.hooks.HookCommandRule;
+import io.qonnect.planner.copies.rules.hooks.HookStageRule;
 import io.qonnect.planner.copies.rules.jobs.CompletedJobRule;
 import io.qonnect.planner.copies.rules.jobs.CronJobRule;
 import io.qonnect.planner.copies.rules.jobs.ForcedDrainRule;
@@ -106,7 +108,7 @@ final class PlanningRules {
 
             // Determine which slots the components fill, and which version each slot runs.
             phase(When.SCORED, SlotRule::apply, SiteRule::apply, LeavingSiteRule::apply),
-            phase(When.WANTED, RolloutRule::apply),
+            phase(When.WANTED, HookStageRule::apply, RolloutRule::apply),
 
             // Handle the copies that run although no decision placed them.
             phase(When.ALWAYS, RunningCopyAdoptionRule::apply, StrayCopyRule::apply),
@@ -173,6 +175,7 @@ final class PlanningRules {
             // From the final copies, record what the agents and later planning steps need.
             phase(
                     When.WANTED,
+                    HookCommandRule::apply,
                     ClusterValueRule::apply,
                     ManualSuspensionRule::apply,
                     PauseRule::apply,

@@ -54,6 +54,10 @@ public final class ComponentRequirementCheck {
         if (api == null || forData != null) {
             return forData;
         }
+        if (component.orderedHooks() && !api.runsHooks()) {
+            return new ExclusionReason(
+                    NO_OPERATOR, "the agent of " + cluster + " cannot run hooks in order; upgrade that agent");
+        }
         for (JsonNode manifest :
                 Stream.concat(component.manifests().stream(), shared.stream()).toList()) {
             String apiVersion = manifest.path("apiVersion").asText();

@@ -17,6 +17,7 @@ import io.qonnect.kb.seal.SealException;
 import io.qonnect.planner.baseline.RolloutWishes;
 import io.qonnect.planner.render.CommandRenderer;
 import io.qonnect.planner.render.CopyCommandRenderer;
+import io.qonnect.planner.render.HookCommandEditor;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -142,6 +143,9 @@ final class ApplicationOutputs {
                 clear.component(copy.component()).orElseThrow(),
                 own,
                 whole -> CommandRenderer.run(key, copy, whole, spec.isExclusive()));
+        if (component.orderedHooks()) {
+            run = HookCommandEditor.forRun(run, copy.hooks());
+        }
         return CopyCommandRenderer.withOutsideObjects(CopyCommandRenderer.withProviders(run, spec, copy), wish, own);
     }
 

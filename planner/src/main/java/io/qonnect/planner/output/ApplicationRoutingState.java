@@ -6,7 +6,6 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.link.Links;
 import io.qonnect.kb.link.ServiceEndpoints;
 import io.qonnect.kb.link.ServiceRoute;
@@ -76,8 +75,7 @@ final class ApplicationRoutingState {
     }
 
     private boolean isBaseline(Long generation) {
-        Rollout rollout = decision == null ? null : decision.rollout();
-        return generation.equals(storedBaseline) || (rollout != null && generation.equals(rollout.baseline()));
+        return generation.equals(storedBaseline) || (decision != null && generation.equals(decision.baseline()));
     }
 
     void setDecision(Decision effective) {

@@ -57,6 +57,8 @@ final class EarlierExportCheck {
 
     /** The fields that revision 1 does not know either. */
     private static final Map<String, Predicate<ApplicationSpec>> FIELDS_OF_REVISION_2 = new TreeMap<>(Map.of(
+            "hooks",
+            ApplicationSpec::ordersHooks,
             "namespaceLabels",
             spec -> spec.components().stream()
                     .anyMatch(component -> !component.namespaceLabels().isEmpty()),

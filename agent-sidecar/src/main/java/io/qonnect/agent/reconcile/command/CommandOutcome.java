@@ -43,6 +43,8 @@ public record CommandOutcome(
     public enum Phase {
         /** Every object is applied; the component's condition now depends on the state of its workloads. */
         Applied,
+        /** A hook runs, or the lead has yet to end the stage of the hooks. */
+        Hooks,
         /** The deletion of the objects was requested, and some still exist. */
         Stopping,
         /** None of the component's objects is left. */

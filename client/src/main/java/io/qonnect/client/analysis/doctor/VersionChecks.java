@@ -51,8 +51,8 @@ final class VersionChecks {
                 "Leads of 0.0.3 and earlier cannot lead "
                         + (names.isEmpty()
                                 ? "until the lead has deleted the old decisions about spread."
-                                : "while these applications have overrides or are spread: " + NameList.of(names)
-                                        + ".")));
+                                : "while these applications have hooks or overrides, or are spread: "
+                                        + NameList.of(names) + ".")));
     }
 
     /**

@@ -62,8 +62,8 @@ public record Rollback(
                 .ifPresent(problem -> {
                     throw ChangeRefusal.of(application, List.of(problem));
                 });
-        return ChangeRefusal.require(
-                ApplicationChange.republishing(application, content, context.headersBasedOn(from.generation())));
+        return ChangeRefusal.require(ApplicationChange.republishing(
+                application, content, context.headersBasedOn(from.generation()).withRollback(true)));
     }
 
     @Override

@@ -52,6 +52,7 @@ public final class ToolMarks {
 
     public static final String HELM_HOOK = "helm.sh/hook";
     private static final String ARGO = "argocd.argoproj.io/";
+    public static final String SYNC_WAVE = ARGO + "sync-wave";
     private static final String ARGO_HOOK = ARGO + "hook";
     private static final String FLUX = "kustomize.toolkit.fluxcd.io/";
     private static final String FLUX_HELM = "helm.toolkit.fluxcd.io/";

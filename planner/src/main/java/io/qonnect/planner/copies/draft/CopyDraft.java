@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.CronJobHandover;
+import io.qonnect.kb.decision.HookRun;
 import io.qonnect.kb.decision.NodeLabelMatch;
 import io.qonnect.kb.decision.ProviderBinding;
 import io.qonnect.kb.decision.RetainedVolumeClaims;
@@ -124,7 +125,11 @@ public final class CopyDraft {
     /** See {@link Copy#lostClaims()}. */
     private List<String> lostClaims = List.of();
 
+    /** See {@link Copy#hooks()}. */
+    private @Nullable HookRun hooks;
+
     CopyDraft(Copy copy) {
+        hooks = copy.hooks();
         before = copy;
         component = copy.component();
         cluster = copy.cluster();
@@ -350,6 +355,10 @@ public final class CopyDraft {
         lostClaims = List.copyOf(names);
     }
 
+    public void setHooks(@Nullable HookRun run) {
+        hooks = run;
+    }
+
     public void setPaused(boolean paused) {
         this.paused = paused;
     }
@@ -486,6 +495,7 @@ public final class CopyDraft {
                 || before.replicas() != replicas
                 || before.unannounced() != unannounced
                 || before.paused() != paused
+                || !Objects.equals(before.hooks(), hooks)
                 || !before.lostClaims().equals(lostClaims)
                 || !Objects.equals(before.data(), dataTask)
                 || (state.runs() && !before.dnsTargets().equals(dnsTargets))
@@ -528,6 +538,7 @@ public final class CopyDraft {
                 .usedClaims(usedClaims)
                 .paused(paused)
                 .jobs(jobs)
+                .hooks(hooks)
                 .scaled(scaled)
                 .slotId(slot.id())
                 .data(dataTask)

@@ -7,6 +7,7 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.Failure;
+import io.qonnect.kb.decision.HookRun;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
@@ -40,7 +41,8 @@ public record DecisionContent(
         List<MeasuredTraffic> traffic,
         List<UndeclaredCopy> undeclared,
         @Nullable Rollout rollout,
-        Map<String, DataStatus> data) {
+        Map<String, DataStatus> data,
+        @Nullable HookRun hooks) {
     public static DecisionContent of(Decision decision) {
         return new DecisionContent(
                 decision.generation(),
@@ -57,7 +59,8 @@ public record DecisionContent(
                 decision.traffic(),
                 decision.undeclared(),
                 decision.rollout(),
-                decision.data());
+                decision.data(),
+                decision.hooks());
     }
 
     /** Sets this content in a decision that is being built. */
@@ -77,7 +80,8 @@ public record DecisionContent(
                 .traffic(traffic)
                 .undeclared(undeclared)
                 .rollout(rollout)
-                .data(data);
+                .data(data)
+                .hooks(hooks);
     }
 
     private <T> Map<String, Map<String, T>> ofFailures(Function<Failure, T> part) {
@@ -110,6 +114,7 @@ public record DecisionContent(
                         traffic,
                         undeclared,
                         rollout,
-                        data));
+                        data,
+                        hooks));
     }
 }

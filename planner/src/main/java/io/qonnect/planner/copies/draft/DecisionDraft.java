@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.draft;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.manifest.HookStage;
 import io.qonnect.kb.data.DataTask;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.ComponentSize;
@@ -10,6 +11,7 @@ import io.qonnect.kb.decision.CopyObjects;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
+import io.qonnect.kb.decision.HookRun;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.PendingReason;
@@ -70,6 +72,7 @@ public final class DecisionDraft {
     private final Set<Slot> mayStay = new TreeSet<>();
     private @Nullable CallGraph calls;
     private @Nullable Rollout rollout;
+    private @Nullable HookRun hooks;
     private List<MeasuredTraffic> traffic = List.of();
     private List<UndeclaredCopy> undeclared = List.of();
 
@@ -92,6 +95,7 @@ public final class DecisionDraft {
             current.pending().forEach(this::markPending);
             undeclared = current.undeclared();
             rollout = current.rollout();
+            hooks = current.hooks();
         }
     }
 
@@ -524,6 +528,20 @@ public final class DecisionDraft {
         rollout = next;
     }
 
+    /** Returns how far the hooks outside the sites have come; null = the application has no ordered hooks. */
+    public @Nullable HookRun hooks() {
+        return hooks;
+    }
+
+    public void setHooks(@Nullable HookRun run) {
+        hooks = run;
+    }
+
+    /** Whether the version that serves must stay as it is, until the hooks before its upgrade have succeeded. */
+    public boolean awaitsUpgradeHooks() {
+        return hooks != null && hooks.stage() == HookStage.PreUpgrade;
+    }
+
     /**
      * Lets a Preparing copy serve although it has not been Available for long enough. The copy is later replaced by its
      * successor in a normal move.
@@ -609,6 +627,7 @@ public final class DecisionDraft {
                 traffic,
                 deleted ? List.of() : undeclared,
                 deleted ? null : rollout,
-                data.statuses());
+                data.statuses(),
+                deleted ? null : hooks);
     }
 }

@@ -36,6 +36,7 @@ public final class ApplicationFaultDetector {
         String text = observed.text();
         return reason != null
                 && (reason.equals("InvalidImageName")
+                        || reason.equals(ComponentReport.HOOK_FAILED)
                         || reason.equals(ComponentReport.INVALID_SOURCE)
                         || (NOT_STARTED.contains(reason)
                                 && text != null

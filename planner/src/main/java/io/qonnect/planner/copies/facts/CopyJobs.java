@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
+import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.HookRun;
 import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.BatchJobStatus.Run;
@@ -74,6 +76,20 @@ public final class CopyJobs {
                         .findFirst()
                         .map(job -> job.at("/metadata/name").asText())
                 : Optional.empty();
+    }
+
+    /** Returns the name of a hook that has begun in a copy, or that is to run beside its serving pods. */
+    static Optional<String> dueHook(DecisionDraft draft, CopyDraft copy) {
+        HookRun run = draft.hooks();
+        if (run == null) {
+            return Optional.empty();
+        }
+        ObservedCopy last = RecentState.lastReport(draft, copy.before);
+        return manifests(draft, copy).stream()
+                .filter(object -> Hooks.isJob(object) && run.stage().has(object))
+                .findFirst()
+                .filter(any -> copy.is(CopyState.Serving) || (last != null && last.isInHookStage()))
+                .map(job -> job.at("/metadata/name").asText());
     }
 
     /** Whether the newest wish has the same Jobs as a completed copy, and nothing else that runs or serves. */

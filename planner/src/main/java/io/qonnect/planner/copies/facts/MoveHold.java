@@ -112,6 +112,7 @@ public record MoveHold(PendingReason reason, String cause, String duration) {
     private static Optional<MoveHold> forJob(DecisionDraft draft, CopyDraft copy) {
         return CopyJobs.running(draft, copy)
                 .or(() -> CopyJobs.justCompleted(draft, copy))
+                .or(() -> CopyJobs.dueHook(draft, copy))
                 .map(job -> new MoveHold(
                         PendingReason.JOB_RUNS,
                         "its Job " + job + " was running there",

@@ -6,6 +6,7 @@ import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.BuiltImage;
 import io.qonnect.kb.report.ClaimIdentity;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.util.List;
 import java.util.Map;
@@ -62,5 +63,10 @@ public record ObservedCopy(
     public boolean hasBegun() {
         return (condition == CopyCondition.Available || condition == CopyCondition.Progressing)
                 && !"AlreadyExists".equals(reason);
+    }
+
+    /** Whether the copy runs a hook, or waits for those of other components. */
+    public boolean isInHookStage() {
+        return ComponentReport.HOOK_RUNS.equals(reason) || ComponentReport.HOOKS_DONE.equals(reason);
     }
 }

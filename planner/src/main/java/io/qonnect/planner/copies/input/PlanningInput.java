@@ -247,6 +247,9 @@ public record PlanningInput(
         if (seen == null) {
             return waitsSince(copy, null) + MAX_DEADLINES * limits.progressDeadline();
         }
+        if (seen.isInHookStage()) {
+            return Long.MAX_VALUE; // a migration takes as long as its Job allows
+        }
         ComponentSpec component =
                 wish.wanted().flatMap(spec -> spec.component(copy.component())).orElse(null);
         // Extend the deadline by the cluster's backlog now or when the copy began to start, whichever is larger.

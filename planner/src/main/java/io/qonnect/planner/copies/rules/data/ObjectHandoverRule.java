@@ -123,6 +123,8 @@ public final class ObjectHandoverRule {
         boolean stays = draft.input.spec().isExclusive()
                 ? ObjectHandovers.isBeingTakenOver(draft, copy)
                 : ObjectHandovers.isNeeded(draft, copy)
+                        || (draft.awaitsUpgradeHooks()
+                                && draft.input.spec().component(copy.component).isEmpty())
                         || (draft.hasOnlyInstance(copy, before.state()) && !DataMoves.isStopped(draft, copy.component));
         if (!stays || lostAtStart) {
             copy.transitionTo(CopyState.Retired, retired);

@@ -29,7 +29,8 @@ public final class CompletedJobRule {
     public static void apply(DecisionDraft draft) {
         for (ComponentSpec component : draft.input.spec().singleComponents()) {
             ClusterChoice choice = draft.choice(Slot.first(component.name()));
-            if (choice == null) {
+            // a component with hooks has work to do in every upgrade
+            if (choice == null || !component.hookJobs().isEmpty()) {
                 continue;
             }
             if (choice.done() != null && !choice.done().equals(manifests(component))) {

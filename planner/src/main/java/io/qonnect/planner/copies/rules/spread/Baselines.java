@@ -14,11 +14,9 @@ import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
-import io.qonnect.planner.copies.draft.SlotVersion;
 import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.facts.WorkingCopies;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -109,17 +107,6 @@ final class Baselines {
     private static List<Spread.ReplicaOverride> overridesOf(ComponentSpec component) {
         Spread spread = component.spread();
         return spread == null ? List.of() : spread.overrides();
-    }
-
-    /** Returns what a component runs in the baseline. Where it runs is always as the newest wish says. */
-    static Optional<SlotVersion> version(ApplicationSpec baseline, long generation, ComponentSpec newest) {
-        Spread spread = Objects.requireNonNull(newest.spread());
-        return baseline.component(newest.name())
-                .map(old -> old.withTiers(newest.tiers())
-                        .withAffinity(newest.affinity())
-                        .withMovedTo(newest.movedTo())
-                        .withSpread(new Spread(spread.clusters(), spread.across(), overridesOf(old))))
-                .map(component -> SlotVersion.of(generation, baseline, component));
     }
 
     /** Returns why the staged components cannot go back; empty = they can. */

@@ -9,6 +9,7 @@ import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.draft.SlotVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,9 @@ public final class RolloutRule {
         Rollout last = draft.rollout();
         long newest = draft.input.wish().generation();
         Rollout ongoing = last != null && last.generation() == newest ? last : null;
-        if (draft.input.waitsForSheet() || (ongoing != null && ongoing.state() == Rollout.State.Complete)) {
+        if (draft.input.waitsForSheet()
+                || draft.awaitsUpgradeHooks()
+                || (ongoing != null && ongoing.state() == Rollout.State.Complete)) {
             return;
         }
         RolloutSpec spec = draft.input.spec().rollout();
@@ -211,7 +214,7 @@ public final class RolloutRule {
         Optional<ApplicationSpec> old = Baselines.read(draft, baseline);
         for (String name : components) {
             ComponentSpec newest = draft.input.spec().component(name).orElseThrow();
-            draft.slots.stage(name, old.flatMap(application -> Baselines.version(application, baseline, newest)));
+            draft.slots.stage(name, old.flatMap(application -> SlotVersion.ofBaseline(application, baseline, newest)));
         }
         if (next.state() == Rollout.State.RolledBack) {
             draft.slots.rollBack();
