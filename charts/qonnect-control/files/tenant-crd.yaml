@@ -42,6 +42,9 @@ spec:
                 description: The clusters that the applications may use. Without a list, all.
                 type: array
                 items: {type: string}
+              podSecurity:
+                description: The Pod Security Standard that their manifests must meet, baseline (the default) or restricted.
+                type: string
               hosts:
                 description: The host names that they may serve; *.NAME stands for all below one. Without a list, none.
                 type: array

@@ -1201,6 +1201,7 @@ components:
         quota: {$ref: "#/components/schemas/Quota"}
         allow: {type: object, additionalProperties: {type: array, items: {type: string}}, description: "further names that it may use, by list"}
         owner: {type: string, description: the hub that has the tenant as a resource}
+        restricted: {type: boolean, description: "true = its pods must meet the Pod Security Standard restricted"}
         inherited: {type: boolean, description: "true = these are the limits of the default tenant"}
     Quota:
       description: The limits on the sum of a tenant's applications. An absent amount has no limit.

@@ -13,6 +13,7 @@
       clusterAffinity: {clusterNames: [paris, oslo], labelSelector: {matchLabels: {country: eu}}, exclude: [rome]}
     startDeadline: 7m
     adopt: true
+    hooks: Ordered
     namespaceLabels: {istio-injection: enabled, istio.io/rev: stable}
     deletionPolicy: Orphan
     qos:

@@ -6,6 +6,7 @@
     clusters: [paris]
     hosts: ["*.shop.example.org"]
     kinds: [Cluster.postgresql.cnpg.io]
+    podSecurity: restricted
     quota: {components: 20, cpu: 12345m, memory: 1234567891, storage: 1.5Ti, enforce: true, rolloutRoom: 40%}
     allow:
       priorityClasses: [high]

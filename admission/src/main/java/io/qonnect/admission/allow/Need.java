@@ -17,6 +17,7 @@ import io.qonnect.kb.tenant.Allowance;
 public record Need(String rule, String name, String value, String found, String risk, boolean refusedByEveryRelease) {
     public static final String HOSTS = "hosts";
     public static final String KINDS = "kinds";
+    public static final String POD_SECURITY = "podSecurity";
 
     /** The rule of a use that no operator can allow. */
     public static final String REFUSED = "refused";

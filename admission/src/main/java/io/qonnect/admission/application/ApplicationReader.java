@@ -138,11 +138,14 @@ public final class ApplicationReader {
     private static boolean isCausedBy(Problem meaning, Problem writing) {
         boolean inside = writing.path().startsWith(meaning.path())
                 && (meaning.code().equals(ErrorCodes.WEIGHTS) || meaning.code().equals(ErrorCodes.MISSING));
-        // a component whose manifest file cannot be read has no objects, so its "is empty" problem is only a
+        // a component whose file or selector was refused has no objects, so its "is empty" problem is only a
         // consequence
         boolean lacksFile = meaning.path().endsWith(".manifests")
                 && meaning.found().equals(ComponentReader.EMPTY)
-                && (writing.file() != null || writing.path().contains(".manifestFiles"));
+                && (writing.file() != null
+                        || writing.path().contains(".manifestFiles")
+                        || writing.path().contains(".select")
+                        || meaning.path().equals(writing.path() + ".manifests"));
         return meaning.path().equals(writing.path()) || inside || lacksFile;
     }
 

@@ -29,7 +29,7 @@ public record AllowedKind(String apiVersion, String kind) {
     /** Returns the plural resource name, such as {@code networkpolicies}. */
     public String plural() {
         String lower = kind.toLowerCase(Locale.ROOT);
-        if (lower.endsWith("y")) {
+        if (lower.matches(".*[^aeiou]y")) {
             return lower.substring(0, lower.length() - 1) + "ies";
         }
         return lower + (lower.endsWith("s") ? "es" : "s");

@@ -9,16 +9,27 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Rejects pod settings that the Pod Security profile "restricted" forbids. Fields that the profile merely requires,
- * such as {@code runAsNonRoot: true}, may be missing. In namespaces created by agents, the cluster itself enforces the
- * profile "baseline" for all pods. Rules of only some Kubernetes versions, such as the host of a probe, are left to the
+ * Rejects pod settings that the Pod Security profile "baseline" forbids, as the namespaces that agents create would. Rules of only some Kubernetes versions, such as the host of a probe, are left to the
  * cluster.
  */
 public final class PodSecurityCheck {
     private static final List<String> CONTAINERS = List.of("containers", "initContainers");
 
-    /** The only capability that "restricted" allows: listening on ports below 1024. */
-    private static final String BIND = "NET_BIND_SERVICE";
+    /** The capabilities that may be added. A container without a security context has all of them. */
+    private static final Set<String> CAPABILITIES = Set.of(
+            "AUDIT_WRITE",
+            "CHOWN",
+            "DAC_OVERRIDE",
+            "FOWNER",
+            "FSETID",
+            "KILL",
+            "MKNOD",
+            "NET_BIND_SERVICE",
+            "SETFCAP",
+            "SETGID",
+            "SETPCAP",
+            "SETUID",
+            "SYS_CHROOT");
 
     /** Kernel settings that are namespaced per pod and safe to change. */
     private static final Set<String> SAFE_SYSCTLS = Set.of(
@@ -44,7 +55,7 @@ public final class PodSecurityCheck {
     private static final Set<String> CONFINED = Set.of("RuntimeDefault", "Localhost");
 
     private static final String SANDBOX = "pods of an application may not reach out of their sandbox ";
-    private static final String PROFILE = "(Pod Security profile \"restricted\")";
+    private static final String PROFILE = "(Pod Security profile \"baseline\")";
 
     private final ValueChecks checks;
 
@@ -66,11 +77,11 @@ public final class PodSecurityCheck {
         at(pod, List.of("securityContext", "sysctls"))
                 .ifPresent(
                         sysctls -> sysctls.items().forEach(s -> refuseIf(s, List.of("name"), isNoneOf(SAFE_SYSCTLS))));
-        // in a user namespace, root has no rights outside the pod
+        // in a user namespace, an unmasked /proc gives no rights outside the pod
         boolean ownUsers = pod.field("hostUsers")
                 .filter(v -> v.value().isBoolean() && !v.value().asBoolean())
                 .isPresent();
-        checkContext(pod, ownUsers);
+        checkContext(pod);
         pod.field("volumes")
                 .ifPresent(volumes -> volumes.items().forEach(v -> refuseIf(v, List.of("hostPath"), p -> true)));
         for (String list : CONTAINERS) {
@@ -83,9 +94,9 @@ public final class PodSecurityCheck {
      * Kubernetes security context, partly under different names.
      */
     public void checkTrait(LocatedValue container) {
-        refuseIf(container, List.of("allowPrivilegeEscalation"), v -> v.value().asBoolean());
+
         container.field("capabilitiesAdd").ifPresent(this::checkCapabilities);
-        refuseIf(container, List.of("runAsUser"), v -> v.value().asInt(1) == 0);
+
         refuseIf(container, List.of("seccompProfileType"), isNoneOf(CONFINED));
     }
 
@@ -93,14 +104,16 @@ public final class PodSecurityCheck {
         if (checks.problems().isFull()) {
             return;
         }
-        checkContext(container, ownUsers);
-        for (String field : List.of("privileged", "allowPrivilegeEscalation")) {
-            refuseIf(
-                    container, List.of("securityContext", field), v -> v.value().asBoolean());
-        }
+        checkContext(container);
+        refuseIf(
+                container,
+                List.of("securityContext", "privileged"),
+                v -> v.value().asBoolean());
         refuseIf(container, List.of("hostCgroupNamespace"), v -> v.value().asBoolean());
         at(container, List.of("securityContext", "capabilities", "add")).ifPresent(this::checkCapabilities);
-        refuseIf(container, List.of("securityContext", "procMount"), isNoneOf(Set.of("Default")));
+        if (!ownUsers) {
+            refuseIf(container, List.of("securityContext", "procMount"), isNoneOf(Set.of("Default")));
+        }
         container
                 .field("ports")
                 .ifPresent(ports -> ports.items()
@@ -109,18 +122,11 @@ public final class PodSecurityCheck {
     }
 
     private void checkCapabilities(LocatedValue added) {
-        added.items().forEach(capability -> refuseIf(capability, List.of(), isNoneOf(Set.of(BIND))));
+        added.items().forEach(capability -> refuseIf(capability, List.of(), isNoneOf(CAPABILITIES)));
     }
 
-    /**
-     * Checks the {@code securityContext} fields that both pods and containers have. {@code ownUsers} means that the pod
-     * has its own user namespace ({@code hostUsers: false}), in which running as root is allowed.
-     */
-    private void checkContext(LocatedValue at, boolean ownUsers) {
-        refuseIf(
-                at,
-                List.of("securityContext", "runAsUser"),
-                v -> !ownUsers && v.value().asInt(1) == 0);
+    /** Checks the {@code securityContext} fields that both pods and containers have. */
+    private void checkContext(LocatedValue at) {
         for (String profile : List.of("seccompProfile", "appArmorProfile")) {
             refuseIf(at, List.of("securityContext", profile, "type"), isNoneOf(CONFINED));
         }

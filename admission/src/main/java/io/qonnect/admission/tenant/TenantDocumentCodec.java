@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -77,6 +78,9 @@ public final class TenantDocumentCodec {
         // fields that are not used are left out, because earlier releases refuse a document with unknown fields
         Optional.ofNullable(tenant.quota().storageBytes())
                 .ifPresent(bytes -> quota.put("storage", QuotaUsage.memory(bytes)));
+        if (tenant.restricted()) {
+            spec.put("podSecurity", "restricted");
+        }
         if (tenant.quota().enforced()) {
             quota.put("enforce", true);
         }
@@ -117,7 +121,9 @@ public final class TenantDocumentCodec {
                 .flatMap(this::name);
         Optional<LocatedValue> spec = root.field("spec").filter(checks::isObject);
         spec.ifPresent(at -> checks.fields(
-                at, List.of("clusters", "hosts", "kinds", "quota", "allow", "deletionPolicy"), List.of()));
+                at,
+                List.of("clusters", "hosts", "kinds", "quota", "allow", "podSecurity", "deletionPolicy"),
+                List.of()));
         spec.flatMap(at -> at.field("deletionPolicy")).ifPresent(this::checkDeletionPolicy);
         List<String> clusters = list(spec, "clusters", checks::dnsLabel);
         List<String> hosts = list(spec, "hosts", at -> matching(at, HOST, "shop.example.org or *.shop.example.org"));
@@ -128,8 +134,11 @@ public final class TenantDocumentCodec {
                 .orElse(Tenant.Quota.NONE);
         Map<String, List<String>> allow =
                 allowances(spec.flatMap(at -> at.field("allow")).filter(checks::isObject));
-        return name.map(namespace ->
-                new Tenant(namespace, generation, deleted, clusters, hosts, kinds, quota, allow, null, false));
+        boolean restricted = spec.flatMap(at -> at.field("podSecurity"))
+                .flatMap(at -> checks.oneOf(at, new TreeMap<>(Map.of("baseline", false, "restricted", true))))
+                .orElse(false);
+        return name.map(namespace -> new Tenant(
+                namespace, generation, deleted, clusters, hosts, kinds, quota, allow, null, false, restricted));
     }
 
     private Optional<String> name(LocatedValue at) {

@@ -3,6 +3,7 @@ package io.qonnect.admission.tenant;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.allow.HostNames;
 import io.qonnect.admission.allow.Need;
+import io.qonnect.admission.allow.RestrictedPodScanner;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClusterOverride;
 import io.qonnect.kb.application.ClusterOverrides;
@@ -42,15 +43,22 @@ final class TenantObjectCheck {
 
     /** Returns the needs of an object, and those that its patches add in any cluster. */
     private Stream<Need> needs(JsonNode object, List<ClusterOverride> overrides) {
-        List<Need> written = ObjectScanner.needs(object, tenant.namespace());
+        List<Need> written = needs(object);
         return Stream.concat(
                 written.stream(),
                 overrides.stream()
                         .map(override -> override.applyTo(object))
                         .filter(patched -> !patched.equals(object))
-                        .flatMap(patched -> ObjectScanner.needs(patched, tenant.namespace()).stream())
+                        .flatMap(patched -> needs(patched).stream())
                         .filter(need -> !written.contains(need))
                         .distinct());
+    }
+
+    private List<Need> needs(JsonNode object) {
+        return Stream.concat(
+                        ObjectScanner.needs(object, tenant.namespace()).stream(),
+                        tenant.restricted() ? RestrictedPodScanner.needs(object) : Stream.empty())
+                .toList();
     }
 
     private boolean isAllowed(Need need) {
@@ -109,12 +117,19 @@ final class TenantObjectCheck {
     }
 
     private String reason(Need need) {
+        if (need.rule().equals(Need.POD_SECURITY)) {
+            return "the tenant " + tenant.namespace() + " is held to the Pod Security profile \"restricted\"";
+        }
         return need.rule().equals(Need.REFUSED)
                 ? "a tenant may not use that, because " + need.risk()
                 : "the tenant " + tenant.namespace() + " needs permission for that, because " + need.risk();
     }
 
     private String fix(Need need) {
+        if (need.rule().equals(Need.POD_SECURITY)) {
+            return "Change the pod, or ask an operator to run `qonnect set tenant " + tenant.namespace()
+                    + " --pod-security baseline`";
+        }
         if (need.rule().equals(Need.KINDS)) {
             return "Remove it" + askOperator("--kinds ", "spec.kinds", tenant.kinds(), need.name());
         }

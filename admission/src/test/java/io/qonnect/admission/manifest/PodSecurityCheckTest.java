@@ -16,8 +16,7 @@ class PodSecurityCheckTest {
     private static final String CONTAINER = "initContainers: [{name: i, securityContext: {%s}}]";
 
     /**
-     * Each of these settings must be accepted, because the profile "restricted" allows it, directly or through the
-     * rules inherited from "baseline".
+     * Each of these settings must be accepted, because the profile "baseline" allows it.
      */
     @ParameterizedTest
     @ValueSource(
@@ -47,6 +46,9 @@ class PodSecurityCheckTest {
             strings = {
                 "capabilities: {drop: [ALL], add: [NET_BIND_SERVICE]}",
                 "capabilities: {drop: [ALL], add: []}",
+                "capabilities: {drop: [all], add: [CHOWN, SETUID, SETGID]}",
+                "runAsUser: 0",
+                "allowPrivilegeEscalation: true",
                 "allowPrivilegeEscalation: false",
                 "privileged: false",
                 "procMount: Default",
@@ -57,13 +59,11 @@ class PodSecurityCheckTest {
         assertThat(problems(CONTAINER.formatted(context))).isEmpty();
     }
 
-    /** Root must be accepted in a pod with its own user namespace, where root has no privileges on the host. */
     @Test
-    void rootIsTakenWhereThePodHasUsersOfItsOwn() {
-        assertThat(problems("hostUsers: false\n            securityContext: {runAsUser: 0}"))
-                .isEmpty();
-        assertThat(problems("hostUsers: true\n            securityContext: {runAsUser: 0}"))
-                .hasSize(1);
+    void procMayBeUnmaskedOnlyWhereThePodHasUsersOfItsOwn() {
+        String container = CONTAINER.formatted("procMount: Unmasked");
+        assertThat(problems("hostUsers: false\n            " + container)).isEmpty();
+        assertThat(problems(container)).hasSize(1);
     }
 
     /**
@@ -75,7 +75,7 @@ class PodSecurityCheckTest {
             delimiter = '|',
             value = {
                 "capabilities: {add: [NET_BIND_SERVICE, NET_ADMIN]} | .capabilities.add[1] is \"NET_ADMIN\"",
-                "capabilities: {add: [CHOWN]} | .capabilities.add[0] is \"CHOWN\"",
+                "capabilities: {add: [NET_RAW]} | .capabilities.add[0] is \"NET_RAW\"",
                 "seLinuxOptions: {type: spc_t} | .seLinuxOptions.type is \"spc_t\"",
                 "seLinuxOptions: {user: system_u} | .seLinuxOptions.user is \"system_u\"",
                 "seLinuxOptions: {role: sysadm_r} | .seLinuxOptions.role is \"sysadm_r\"",
@@ -85,7 +85,7 @@ class PodSecurityCheckTest {
         assertThat(problems(CONTAINER.formatted(context)))
                 .singleElement()
                 .satisfies(p -> assertThat(p.sentence())
-                        .contains(found, "sandbox (Pod Security profile \"restricted\"). Remove it"));
+                        .contains(found, "sandbox (Pod Security profile \"baseline\"). Remove it"));
     }
 
     @Test

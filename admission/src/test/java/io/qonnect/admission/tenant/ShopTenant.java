@@ -33,7 +33,7 @@ final class ShopTenant {
     }
 
     private static Tenant tenant(List<String> hosts, List<String> kinds, Map<String, List<String>> allow) {
-        return new Tenant("shop", 1, false, List.of(), hosts, kinds, Tenant.Quota.NONE, allow, null, false);
+        return new Tenant("shop", 1, false, List.of(), hosts, kinds, Tenant.Quota.NONE, allow, null, false, false);
     }
 
     /** Reads an application with one component, which is limited to a cluster so that it may select nodes. */

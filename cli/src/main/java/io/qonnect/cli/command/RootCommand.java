@@ -10,6 +10,7 @@ import io.qonnect.cli.command.admin.ResumeCommand;
 import io.qonnect.cli.command.application.DeleteCommand;
 import io.qonnect.cli.command.application.DiffCommand;
 import io.qonnect.cli.command.application.HistoryCommand;
+import io.qonnect.cli.command.application.InitCommand;
 import io.qonnect.cli.command.application.MoveCommand;
 import io.qonnect.cli.command.application.PauseCommand;
 import io.qonnect.cli.command.application.PublishCommand;
@@ -72,6 +73,7 @@ public final class RootCommand extends BaseCommand implements Terminal.Owner, Ga
             TestbedCommand.Demo.class,
             TestbedCommand.Up.class,
             TestbedCommand.Down.class,
+            InitCommand.class,
             PublishCommand.class,
             PublishReadingCommand.class,
             SealCommand.class,

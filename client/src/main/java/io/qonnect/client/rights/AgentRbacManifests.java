@@ -147,11 +147,27 @@ public final class AgentRbacManifests {
      * @param definitions names of their definitions, such as {@code externalsecrets.external-secrets.io}
      */
     public static String yaml(List<String> definitions) {
+        return yaml(NAME + "-custom-resources", definitions);
+    }
+
+    static String yaml(String role, List<String> definitions) {
         List<Rule> rules = definitions.stream()
                 .map(name -> name.split("\\.", 2))
                 .map(parts -> Rule.forAnyName("Objects of applications.", List.of(parts[1]), List.of(parts[0]), WRITE))
                 .toList();
-        return rules.isEmpty() ? "" : addedRole(NAME + "-custom-resources", "Custom resources", rules);
+        return rules.isEmpty() ? "" : addedRole(role, "Custom resources", rules);
+    }
+
+    /** Whether every agent has a right in all namespaces. */
+    static boolean allows(String group, String resource, String verb) {
+        return clusterRules().stream()
+                .anyMatch(rule -> covers(rule.groups(), group)
+                        && covers(rule.resources(), resource)
+                        && covers(rule.verbs(), verb));
+    }
+
+    private static boolean covers(List<String> granted, String wanted) {
+        return granted.contains(wanted) || granted.contains("*");
     }
 
     private static String addedRole(String role, String title, List<Rule> rules) {

@@ -29,6 +29,7 @@ class BackupTenantsTest {
             new Tenant.Quota(2, null, null, 1L << 30, true, 10),
             Map.of("priorityClasses", List.of("high")),
             "hub/main",
+            false,
             false);
 
     private static String backup(Tenant... tenants) {

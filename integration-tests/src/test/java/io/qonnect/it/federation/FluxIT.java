@@ -5,15 +5,19 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.it.operations.Shell;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.testbed.kubernetes.ApiResource;
+import io.qonnect.testbed.kubernetes.WatchRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -167,6 +171,44 @@ class FluxIT {
 
     @Test
     @Order(7)
+    void keepsARenderedChartWithItsPassword() throws IOException {
+        Path chart = Path.of("src/test/resources/charts/hooks").toAbsolutePath();
+        Path application = folder.resolve("chart.yaml");
+        Path rendered = folder.resolve("rendered.yaml");
+        ApiResource secrets = new ApiResource("v1", "secrets");
+        Set<String> passwords = new HashSet<>();
+        for (String greeting : List.of("hello", "welcome")) {
+            Files.writeString(
+                    application,
+                    "{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: chart, namespace: shop}, spec: {source: {chart: '%s', kubeVersion: '1.33', values: {greeting: %s}}}}"
+                            .formatted(chart, greeting));
+            Shell.run(
+                    folder.resolve("no-kubeconfig"),
+                    EXAMPLE.resolve("render-chart") + " " + application + " " + rendered);
+            git.write("shop/chart.yaml", Files.readString(rendered));
+            List<WatchRecorder> jobs = Fleet.shared().views().stream()
+                    .map(view -> closeAtEnd(view.watch(new ApiResource("batch/v1", "jobs"), SHOP, null)))
+                    .toList();
+            push();
+            assertThat(jobs)
+                    .flatMap(WatchRecorder::history)
+                    .filteredOn(change -> change.type().equals("ADDED")
+                            && change.object().toString().contains(greeting))
+                    .hasSize(1);
+            assertThat(members(DEPLOYMENTS).map(JsonNode::toString))
+                    .anyMatch(deployment -> deployment.contains(greeting));
+            members(secrets)
+                    .forEach(secret -> passwords.add(secret.at("/data/password").asText()));
+            assertNoDrift();
+        }
+        assertThat(passwords).hasSize(1);
+        git.delete("shop/chart.yaml");
+        push();
+        hub.awaitGone(SHOP, "chart");
+    }
+
+    @Test
+    @Order(8)
     void prunesOnlyWhatHasLeftGit() throws IOException {
         List<String> claims = uids(CLAIMS);
         git.delete(OTHER);

@@ -128,7 +128,8 @@ public final class SharedObjectFinder {
                 .anyMatch(placeholder -> componentNames.contains(placeholder.component()));
     }
 
-    private Set<String> references(JsonNode manifest) {
+    /** Returns the configuration, accounts and rights that an object names, whether or not the application has them. */
+    public Set<String> references(JsonNode manifest) {
         Set<String> ids = new HashSet<>();
         String id = ObjectIds.of(manifest);
         switch (ObjectIds.kind(id)) {

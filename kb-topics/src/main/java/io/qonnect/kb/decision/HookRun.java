@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param wishHash the hash of the wish from which {@code release} was computed
  * @param applied the last releases whose ordinary objects were applied, the newest first
  * @param baseline the newest generation that hooks did not hold back; null = there is none
+ * @param failure why a hook of this stage has failed; null = none has
  */
 @Value.Builder
 @RecordStyle
@@ -25,7 +26,8 @@ public record HookRun(
         String release,
         String wishHash,
         List<String> applied,
-        @Nullable Long baseline)
+        @Nullable Long baseline,
+        @Nullable String failure)
         implements WithHookRun {
     public HookRun {
         applied = List.copyOf(applied);

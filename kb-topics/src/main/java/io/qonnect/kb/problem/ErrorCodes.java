@@ -280,11 +280,6 @@ public final class ErrorCodes {
             remedy = "Set `replicas` as the message says.")
     public static final String REPLICAS = "REPLICAS";
 
-    @Doc(
-            meaning = "A chart has a hook that must run before or after its other objects.",
-            remedy = "Publish with `--hooks none` or `--hooks all`.")
-    public static final String HELM_HOOK = "HELM_HOOK";
-
     // Codes for errors that concern owners and tenants
 
     @Doc(

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the only writer of the tenant, such as the hub that holds it as a resource; null = anybody may write it
  * @param inherited true = these are the limits of the default tenant, as {@link TenantResolver} applies them to a
  *     namespace. No stored record has this flag
+ * @param restricted whether pods must meet the Pod Security profile "restricted", and not only "baseline"
  */
 @Value.Builder
 @RecordStyle
@@ -38,7 +39,8 @@ public record Tenant(
         Quota quota,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> allow,
         @Nullable String owner,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean inherited) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean inherited,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restricted) {
     /**
      * The name of the tenant that limits every namespace without one of its own. A resource may have this name, and no
      * namespace can, because of the dot.
@@ -85,7 +87,8 @@ public record Tenant(
                 .kinds(List.of())
                 .quota(Quota.NONE)
                 .allow(Map.of())
-                .inherited(false);
+                .inherited(false)
+                .restricted(false);
     }
 
     /** Whether the operator has allowed a name for this tenant. The built-in lists are not consulted. */
@@ -109,15 +112,17 @@ public record Tenant(
                 && hosts.equals(other.hosts)
                 && kinds.equals(other.kinds)
                 && quota.equals(other.quota)
+                && restricted == other.restricted
                 && allow.equals(other.allow);
     }
 
     public Tenant ownedBy(@Nullable String writer) {
-        return new Tenant(namespace, generation, deleted, clusters, hosts, kinds, quota, allow, writer, inherited);
+        return new Tenant(
+                namespace, generation, deleted, clusters, hosts, kinds, quota, allow, writer, inherited, restricted);
     }
 
     Tenant inheritedBy(String heir) {
-        return new Tenant(heir, generation, deleted, clusters, hosts, kinds, quota, allow, owner, true);
+        return new Tenant(heir, generation, deleted, clusters, hosts, kinds, quota, allow, owner, true, restricted);
     }
 
     /**

@@ -28,6 +28,7 @@ public final class RolloutWishes {
     private long decidedGeneration = Long.MIN_VALUE;
     private @Nullable Rollout rollout;
     private @Nullable Long baseline;
+    private boolean hasHooks;
 
     /** Takes a record of the topic {@code applications}. */
     public void onWish(Wish wish) {
@@ -53,6 +54,7 @@ public final class RolloutWishes {
         decidedGeneration = effective.generation();
         rollout = effective.rollout();
         baseline = effective.baseline();
+        hasHooks = effective.hooks() != null;
         forgetUnneeded();
     }
 
@@ -68,7 +70,9 @@ public final class RolloutWishes {
     }
 
     private boolean isNamed(Long generation) {
-        return generation.equals(baseline) || (rollout != null && generation == rollout.generation());
+        return generation.equals(baseline)
+                || (hasHooks && generation == decidedGeneration)
+                || (rollout != null && generation == rollout.generation());
     }
 
     /** Returns the record of the topic {@code baselines}; null = there is none. */

@@ -17,15 +17,23 @@ public final class HookCommandEditor {
     public static Command forRun(Command command, @Nullable HookRun run) {
         HookStage stage = run == null ? HookStage.Done : run.stage();
         List<JsonNode> objects = due(command.objects(), stage).stream()
-                .map(object -> run != null && Hooks.isJob(object) ? identified(object, run) : object)
+                .map(object ->
+                        run != null && Hooks.isJob(object) && stage.has(object) ? identified(object, run) : object)
                 .toList();
         return command.withObjects(objects, due(command.shared(), stage), command.keep())
-                .withHooks(stage.holdsVersion() || objects.stream().anyMatch(Hooks::isJob) ? stage : null);
+                .withHooks(
+                        stage.holdsVersion()
+                                        || objects.stream().filter(stage::has).anyMatch(Hooks::isJob)
+                                ? stage
+                                : null);
     }
 
+    /** Returns the objects of a stage. A Job that pods wait for stays as an ordinary Job, or no pod could start again. */
     private static List<JsonNode> due(List<JsonNode> objects, HookStage stage) {
         return objects.stream()
-                .filter(object -> !Hooks.isTemporary(object) || stage.has(object))
+                .filter(object -> !Hooks.isTemporary(object)
+                        || stage.has(object)
+                        || objects.stream().anyMatch(workload -> Hooks.isAwaitedBy(object, workload)))
                 .toList();
     }
 

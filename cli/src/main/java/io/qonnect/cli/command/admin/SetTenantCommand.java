@@ -55,6 +55,13 @@ public final class SetTenantCommand extends BaseCommand {
     @Nullable
     String kinds;
 
+    @Option(
+            names = "--pod-security",
+            paramLabel = "baseline|restricted",
+            description = "The Pod Security Standard that its manifests must meet. Default: baseline.")
+    @Nullable
+    String podSecurity;
+
     @Option(names = "--components", paramLabel = "N", description = "The most components.")
     @Nullable
     String components;
@@ -118,13 +125,14 @@ public final class SetTenantCommand extends BaseCommand {
         setList(limits, "clusters", clusters);
         setList(limits, "hosts", hosts);
         setList(limits, "kinds", kinds);
+        setValue(limits, "podSecurity", podSecurity);
         ObjectNode quota = limits.withObjectProperty("quota");
-        setAmount(quota, "components", components);
-        setAmount(quota, "cpu", cpu);
-        setAmount(quota, "memory", memory);
-        setAmount(quota, "storage", storage);
-        setAmount(quota, "enforce", enforce);
-        setAmount(quota, "rolloutRoom", rolloutRoom);
+        setValue(quota, "components", components);
+        setValue(quota, "cpu", cpu);
+        setValue(quota, "memory", memory);
+        setValue(quota, "storage", storage);
+        setValue(quota, "enforce", enforce);
+        setValue(quota, "rolloutRoom", rolloutRoom);
         for (String option : allow) {
             String[] listAndNames = option.split("=", 2);
             if (listAndNames.length < 2) {
@@ -149,18 +157,18 @@ public final class SetTenantCommand extends BaseCommand {
         }
     }
 
-    private static void setAmount(ObjectNode quota, String field, @Nullable String optionValue) {
+    private static void setValue(ObjectNode parent, String field, @Nullable String optionValue) {
         if (optionValue == null) {
             return;
         }
         if (optionValue.isEmpty()) {
-            quota.remove(field);
+            parent.remove(field);
         } else if (optionValue.matches("[0-9]{1,18}")) {
-            quota.put(field, Long.parseLong(optionValue));
+            parent.put(field, Long.parseLong(optionValue));
         } else if (optionValue.matches("true|false")) {
-            quota.put(field, Boolean.parseBoolean(optionValue));
+            parent.put(field, Boolean.parseBoolean(optionValue));
         } else {
-            quota.put(field, optionValue);
+            parent.put(field, optionValue);
         }
     }
 }

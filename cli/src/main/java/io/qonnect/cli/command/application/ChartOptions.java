@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -41,6 +42,13 @@ final class ChartOptions {
             description = "For a chart: what is served besides the kinds that QONNECT accepts; repeatable."
                     + " Default: what all members serve.")
     List<String> apiVersions = new ArrayList<>();
+
+    private boolean rendered;
+
+    /** Whether options are given although no chart was rendered. */
+    boolean isUnused() {
+        return isAnySet() && !rendered;
+    }
 
     boolean isAnySet() {
         return kubeVersion != null || !values.isEmpty() || !settings.isEmpty() || !apiVersions.isEmpty();
@@ -98,9 +106,15 @@ final class ChartOptions {
      * Returns the cluster that charts are rendered for.
      *
      * @param connection null = Kafka must not be used
+     * @param stated applies what the document states, which these options override
      */
     HelmTargetCluster target(
-            @Nullable ConnectionOptions connection, String namespace, List<String> tiers, List<String> clusters) {
+            @Nullable ConnectionOptions connection,
+            String namespace,
+            List<String> tiers,
+            List<String> clusters,
+            UnaryOperator<HelmTargetCluster> stated) {
+        rendered = true;
         if (kubeVersion != null && !HelmTargetCluster.isVersion(kubeVersion)) {
             throw RequestFailed.usage("--kube-version is " + SafeText.quoted(kubeVersion)
                     + "; it must be a version such as 1.33 or v1.33.4.");
@@ -112,7 +126,7 @@ final class ChartOptions {
                     throw RequestFailed.usage("--api-versions has " + SafeText.quoted(entry)
                             + "; write such as monitoring.coreos.com/v1 or monitoring.coreos.com/v1/ServiceMonitor.");
                 });
-        return reported(connection, namespace, tiers, clusters).overriddenBy(kubeVersion, apiVersions);
+        return stated.apply(reported(connection, namespace, tiers, clusters)).overriddenBy(kubeVersion, apiVersions);
     }
 
     private HelmTargetCluster reported(

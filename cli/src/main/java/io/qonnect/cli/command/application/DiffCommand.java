@@ -26,10 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -39,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "Values of Secrets are masked. "
                     + "As kubectl diff does, it exits with 0 for no difference, 1 for a difference, and more for an error."
         },
-        modelTransformer = DiffCommand.OptionalFile.class,
+        modelTransformer = OptionalFile.class,
         footer = {
             "",
             "Examples:",
@@ -48,18 +45,6 @@ import picocli.CommandLine.Parameters;
             "  qonnect diff -f examples/bookinfo"
         })
 public final class DiffCommand extends BaseCommand {
-    /**
-     * Makes the option {@code -f} optional for {@code diff}. The option is shared with {@code publish}, which requires
-     * it.
-     */
-    static final class OptionalFile implements IModelTransformer {
-        @Override
-        public CommandSpec transform(CommandSpec command) {
-            OptionSpec file = command.findOption("-f");
-            return command.remove(file)
-                    .addOption(file.toBuilder().required(false).build());
-        }
-    }
 
     @Parameters(
             index = "0",

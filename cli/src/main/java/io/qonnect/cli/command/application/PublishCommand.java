@@ -92,6 +92,9 @@ public final class PublishCommand extends BaseCommand {
         ExpectedGeneration expected = generation.expected();
         PreparedApplication published = input.read(console(), dryRun == DryRun.client ? null : connection);
         published.remarks().forEach(console()::message);
+        if (dryRun != null && input.hasSource()) {
+            ComponentSummary.lines(published.application().spec()).forEach(console()::message);
+        }
         Optional<GatewayClient> gateway = dryRun == DryRun.client ? Optional.empty() : connection.gateway();
         if (gateway.isPresent()) {
             int exitCode = new DocumentForwarder(gateway.get(), spec).run(input, published);

@@ -15,16 +15,19 @@ import io.qonnect.client.changes.input.ApplicationFileReader;
 import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.changes.input.ClassifiedInputPath;
 import io.qonnect.client.changes.input.ClassifiedInputPath.InputType;
-import io.qonnect.client.changes.input.ExcludedKindFilter;
+import io.qonnect.client.changes.input.HookPolicy;
 import io.qonnect.client.changes.input.InputProblemFormatter;
 import io.qonnect.client.changes.input.ManifestApplicationFactory;
 import io.qonnect.client.changes.input.ManifestBundle;
+import io.qonnect.client.changes.input.SourceContext;
 import io.qonnect.client.changes.input.helm.Chart;
-import io.qonnect.client.changes.input.helm.HelmHookFilter;
 import io.qonnect.client.changes.input.helm.HelmTargetCluster;
 import io.qonnect.client.changes.operation.SetQos;
+import io.qonnect.client.rights.OperatorTasks;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.problem.ErrorCodes;
+import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import java.io.IOException;
@@ -35,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +53,7 @@ import picocli.CommandLine.Spec;
  * The options that name the application to publish. The input is either an application document, or plain manifests
  * with the options for building an application from them.
  */
-final class PublishInputOptions {
+public final class PublishInputOptions {
     static final Path STANDARD_INPUT = Path.of("-");
 
     @Option(
@@ -116,9 +120,11 @@ final class PublishInputOptions {
 
     @Option(
             names = "--hooks",
-            paramLabel = "none|all",
-            description = "For a chart with install hooks: leave them out, or apply them with everything else.")
-    HelmHookFilter.@Nullable HookPolicy hooks;
+            paramLabel = "Ordered|none|all",
+            description =
+                    "For a chart with hooks: run them as Helm does (the default), leave them out, or apply them with everything else.")
+    @Nullable
+    HookPolicy hooks;
 
     @Option(
             names = "--without",
@@ -146,6 +152,10 @@ final class PublishInputOptions {
 
     /** Returns the arguments that publish the same input again, without the first {@code -f}. */
     String toArguments() {
+        return toArguments(true);
+    }
+
+    private String toArguments(boolean withEdits) {
         List<String> words = new ArrayList<>();
         files.forEach(file -> words.addAll(List.of("-f", SuggestedCommandFormatter.shellQuote(file.toString()))));
         if (namespace.name != null) {
@@ -168,14 +178,16 @@ final class PublishInputOptions {
         data.forEach((field, value) ->
                 words.addAll(List.of("--data", SuggestedCommandFormatter.shellQuote(field + "=" + value))));
         words.addAll(chart.toArguments(bundle.secrets()));
-        words.addAll(generated.toArguments());
+        if (withEdits) {
+            words.addAll(generated.toArguments());
+        }
         if (hooks != null) {
             words.addAll(List.of("--hooks", hooks.name()));
         }
         if (!without.isEmpty()) {
             words.addAll(List.of("--without", SuggestedCommandFormatter.shellQuote(String.join(",", without))));
         }
-        if (adopt) {
+        if (withEdits && adopt) {
             words.add("--adopt");
         }
         return String.join(" ", words.subList(1, words.size()));
@@ -194,32 +206,83 @@ final class PublishInputOptions {
         if (isStandardInput() && generated.readsStandardInput()) {
             throw RequestFailed.usage("-f and --keep-from cannot both read standard input. Give one of them a file.");
         }
-        List<ClassifiedInputPath> sources =
-                files.stream().map(ClassifiedInputPath::of).toList();
-        sources.forEach(source -> check(source, console));
-        boolean buildsApplication =
-                sources.size() > 1 || hasOptions() || sources.get(0).isRendered();
-        ReadResult<PreparedApplication> read =
-                buildsApplication ? buildApplication(sources, console, connection) : readDocument(sources.get(0));
-        read = read.then(this::inNamespace).then(generated::applyTo);
-        if (read.isOk()) {
-            return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
+        ReadResult<PreparedApplication> read = render(console, connection).then(generated::applyTo);
+        operatorTasks(read).flatMap(OperatorTasks::describe).ifPresent(tasks -> {
+            console.message(tasks + " Read what this prints, then apply it:");
+            console.message("  " + console.commands().program() + " rbac -f " + toArguments(false)
+                    + " | kubectl apply --server-side -f -");
+        });
+        if (!read.isOk()) {
+            throw refusal(read.problems(), console);
         }
+        return adopt ? read.orElseThrow().adopting() : read.orElseThrow();
+    }
 
-        console.message("Refused; nothing was published. " + read.problems().size() + " to correct:");
+    /** Returns what operators must apply for the input, as YAML. The input may still have the objects for which it is refused. */
+    public String operatorManifests(Console console) throws IOException {
+        ReadResult<PreparedApplication> read = render(console, null);
+        if (read.problems().stream().anyMatch(problem -> !problem.code().equals(ErrorCodes.KIND_NOT_ALLOWED))) {
+            throw refusal(read.problems(), console);
+        }
+        return operatorTasks(read)
+                .orElseThrow(() -> refusal(read.problems(), console))
+                .yaml(read.value()
+                        .map(prepared -> prepared.application()
+                                .spec()
+                                .components()
+                                .get(0)
+                                .namespaceLabels())
+                        .orElse(Map.of()));
+    }
+
+    private Optional<OperatorTasks> operatorTasks(ReadResult<PreparedApplication> read) {
+        return bundle.operatorTasks().or(() -> read.value().map(prepared -> OperatorTasks.of(prepared.application())));
+    }
+
+    public boolean isGiven() {
+        return !files.isEmpty();
+    }
+
+    /** Whether the input that was read is a document with a {@code source}. */
+    boolean hasSource() {
+        return !buildsApplication() && bundle.operatorTasks().isPresent();
+    }
+
+    private List<ClassifiedInputPath> sources() {
+        return files.stream().map(ClassifiedInputPath::of).toList();
+    }
+
+    private boolean buildsApplication() {
+        return files.size() > 1 || hasManifestOptions() || sources().get(0).form() != InputType.File;
+    }
+
+    private ReadResult<PreparedApplication> render(Console console, @Nullable ConnectionOptions connection)
+            throws IOException {
+        List<ClassifiedInputPath> sources = sources();
+        sources.forEach(source -> check(source, console));
+        return (buildsApplication()
+                        ? buildApplication(sources, console, connection)
+                        : readDocument(sources.get(0), connection))
+                .then(this::inNamespace);
+    }
+
+    private RequestFailed refusal(List<Problem> problems, Console console) {
+        console.message("Refused; nothing was published. " + problems.size() + " to correct:");
         // A suggested command stays the last line, where scripts and users look for it.
         List<String> sentences = new ArrayList<>(ChangeRefusal.withCode(
-                InputProblemFormatter.sentences(read.problems()),
-                read.problems().get(0).code()));
-        if (InputProblemFormatter.isPlainManifests(read.problems())) {
-            sentences.add(missingNameHint(sources, console));
+                InputProblemFormatter.sentences(problems), problems.get(0).code()));
+        if (InputProblemFormatter.isPlainManifests(problems)) {
+            sentences.add(missingNameHint(sources(), console));
         }
-        List<String> kinds = ExcludedKindFilter.refused(read.problems());
-        if (buildsApplication && !kinds.isEmpty()) {
+        List<String> kinds =
+                bundle.operatorTasks().map(OperatorTasks::kindsToExclude).orElse(List.of());
+        if (!kinds.isEmpty() && hasSource()) {
+            sentences.add("To leave out what only operators may apply, add to spec.source: without: " + kinds);
+        } else if (!kinds.isEmpty()) {
             without.addAll(kinds);
             sentences.add("To leave out what only operators may apply: " + correction(console, toArguments()));
         }
-        throw RequestFailed.refused(sentences);
+        return RequestFailed.refused(sentences);
     }
 
     /** Returns the document that the user's command line has prepared. A gateway reads no file and renders no chart. */
@@ -248,11 +311,14 @@ final class PublishInputOptions {
     }
 
     boolean hasOptions() {
+        return hasManifestOptions() || chart.isAnySet();
+    }
+
+    private boolean hasManifestOptions() {
         return name != null
                 || hooks != null
                 || entry != null
                 || !data.isEmpty()
-                || chart.isAnySet()
                 || !(without.isEmpty() && tiers.isEmpty() && clusters.isEmpty() && weights.isEmpty());
     }
 
@@ -278,10 +344,21 @@ final class PublishInputOptions {
         }
     }
 
-    private ReadResult<PreparedApplication> readDocument(ClassifiedInputPath source) throws IOException {
-        return isStandardInput()
-                ? ApplicationFileReader.read(System.in, Path.of("").toAbsolutePath(), "standard input")
-                : ApplicationFileReader.read(source.path());
+    private ReadResult<PreparedApplication> readDocument(
+            ClassifiedInputPath source, @Nullable ConnectionOptions connection) throws IOException {
+        SourceContext context = new SourceContext(
+                namespace.name,
+                bundle,
+                chart.values,
+                chart.settings,
+                (inNamespace, members, stated) -> chart.target(connection, inNamespace, List.of(), members, stated));
+        ReadResult<PreparedApplication> read = isStandardInput()
+                ? ApplicationFileReader.read(System.in, Path.of("").toAbsolutePath(), "standard input", context)
+                : ApplicationFileReader.read(source.path(), context);
+        if (chart.isUnused() && (read.isOk() || InputProblemFormatter.isPlainManifests(read.problems()))) {
+            throw chart.withoutChart();
+        }
+        return read;
     }
 
     private ReadResult<PreparedApplication> buildApplication(
@@ -297,7 +374,8 @@ final class PublishInputOptions {
                         .map(namespace::app)
                         .orElseThrow(() -> RequestFailed.usage(missingNameHint(sources, console)));
         Map<Objective, Double> weighed = weights.isEmpty() ? Map.of() : SetQos.parseWeights(weights);
-        HelmTargetCluster target = chart.target(hasChart ? connection : null, key.namespace(), tiers, clusters);
+        HelmTargetCluster target =
+                chart.target(hasChart ? connection : null, key.namespace(), tiers, clusters, UnaryOperator.identity());
         for (ClassifiedInputPath source : sources) {
             if (source.path().equals(STANDARD_INPUT)) {
                 bundle.add(System.in, "standard input");

@@ -1,5 +1,7 @@
 package io.qonnect.cli.command.cluster;
 
+import io.qonnect.cli.command.application.OptionalFile;
+import io.qonnect.cli.command.application.PublishInputOptions;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
@@ -7,19 +9,28 @@ import io.qonnect.client.rights.AgentRbacManifests;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.problem.DidYouMean;
 import io.qonnect.kb.problem.SafeText;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
         name = "rbac",
+        modelTransformer = OptionalFile.class,
         description = {
             "Prints the rights that the agent and the watchdog need in a member cluster, as YAML for kubectl apply:"
-                    + " a namespace, and for each of the two a service account with its token and two roles."
+                    + " a namespace, and for each of the two a service account with its token and two roles.",
+            "With -f, prints instead what an application needs of an operator: cluster-wide objects, and rights beyond those of the agent."
         },
-        footer = {"", "Example:", "  qonnect rbac | kubectl --context edge-7 apply -f -"})
+        footer = {
+            "",
+            "Examples:",
+            "  qonnect rbac | kubectl --context edge-7 apply -f -",
+            "  qonnect rbac -f grafana | kubectl --context edge-7 apply --server-side -f -"
+        })
 public final class RbacCommand extends BaseCommand {
     private static final Pattern DEFINITION = Pattern.compile("[a-z][-a-z0-9]*(\\.[a-z0-9][-a-z0-9]*){2,}");
 
@@ -38,8 +49,19 @@ public final class RbacCommand extends BaseCommand {
                     "Adds the rights for custom resources of applications, such as externalsecrets.external-secrets.io.")
     List<String> customResources = new ArrayList<>();
 
+    @Mixin
+    PublishInputOptions input = new PublishInputOptions();
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        if (input.isGiven()) {
+            String manifests = input.operatorManifests(console());
+            console().raw(manifests);
+            if (manifests.isEmpty()) {
+                console().message("The application needs nothing of an operator.");
+            }
+            return ExitCode.OK;
+        }
         ConnectivityDriverType driver = ConnectivityDriverType.byId().get(connectivity);
         if (driver == null) {
             throw RequestFailed.usage("--connectivity is \"" + connectivity + "\"; it must be "

@@ -9,6 +9,7 @@ import io.qonnect.admission.application.ManifestFileInliner;
 import io.qonnect.admission.application.PaperFormatFileInliner;
 import io.qonnect.admission.document.AmbiguousScalarDetector;
 import io.qonnect.admission.document.DocumentParseResult;
+import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.problem.ErrorCodes;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads an application from files: a document, and the manifests that its components name under {@code manifestFiles},
- * which are inlined. File names are relative to the document.
+ * or that it has as its {@code source}, which are inlined. File names are relative to the document.
  */
 public final class ApplicationFileReader {
     /** Name of the application document in a folder. */
@@ -89,10 +90,14 @@ public final class ApplicationFileReader {
 
     /** Reads a file, or the {@value #DOCUMENT} of a folder. */
     public static ReadResult<PreparedApplication> read(Path inputPath) {
+        return read(inputPath, SourceContext.offline());
+    }
+
+    public static ReadResult<PreparedApplication> read(Path inputPath, SourceContext context) {
         Path file = Files.isDirectory(inputPath) ? inputPath.resolve(DOCUMENT) : inputPath;
         Path parent = file.toAbsolutePath().getParent();
         try (InputStream in = Files.newInputStream(file)) {
-            return read(in, parent == null ? file.toAbsolutePath() : parent, file.toString());
+            return read(in, parent == null ? file.toAbsolutePath() : parent, file.toString(), context);
         } catch (IOException e) {
             return ReadResult.refused(List.of(unreadable(file, e)));
         }
@@ -111,9 +116,9 @@ public final class ApplicationFileReader {
     }
 
     /** Reads an application from a stream. File names in it are relative to the directory. */
-    public static ReadResult<PreparedApplication> read(InputStream in, Path directory, String shown)
-            throws IOException {
-        SizeLimitedFileReader sizes = new SizeLimitedFileReader();
+    public static ReadResult<PreparedApplication> read(
+            InputStream in, Path directory, String shown, SourceContext context) throws IOException {
+        SizeLimitedFileReader sizes = context.bundle().sizes;
         byte[] bytes = sizes.read(in, shown);
         if (ClassifiedInputPath.isKustomization(bytes)) {
             return ReadResult.refused(List.of(InputProblemFormatter.ofKustomization(shown)));
@@ -126,11 +131,17 @@ public final class ApplicationFileReader {
         };
         DocumentParseResult written =
                 PaperFormatFileInliner.inline(withoutStatus(StrictDocumentParser.inspect(bytes)), files);
-        return parseInlined(
-                ManifestFileInliner.inline(written, files),
-                p -> p.file() == null ? p.withFile(shown) : p,
-                sizes,
-                remarks);
+        DocumentParseResult inlined = ManifestFileInliner.inline(written, files);
+        UnaryOperator<Problem> located = problem -> problem.file() == null ? problem.withFile(shown) : problem;
+        Optional<LocatedValue> withSource = inlined.document()
+                .filter(document -> document.descendant("spec", "source").isPresent());
+        if (withSource.isEmpty()) {
+            return parseInlined(inlined, located, sizes, remarks);
+        }
+        context.bundle().remarks.addAll(remarks);
+        return inlined.problems().isEmpty()
+                ? new SourceRenderer(withSource.get(), directory, context).render(located)
+                : refused(inlined.problems(), located, sizes);
     }
 
     /**

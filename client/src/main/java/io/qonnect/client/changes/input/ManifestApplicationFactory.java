@@ -3,29 +3,15 @@ package io.qonnect.client.changes.input;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.application.ApplicationExporter;
-import io.qonnect.admission.application.GeneratedValue;
-import io.qonnect.admission.application.GeneratedValueAnnotation;
-import io.qonnect.admission.application.ManifestFileInliner;
-import io.qonnect.admission.change.CurrentVersion;
-import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.admission.document.LocatedValue;
-import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
-import io.qonnect.client.changes.input.helm.HelmHookFilter;
-import io.qonnect.client.changes.input.rendering.ManifestObjects;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.builder.RecordStyle;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.problem.ReadResult;
-import io.qonnect.kb.record.Json;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param tiers tiers that the application may run in; empty = all
  * @param weights weights of the objectives; empty = the defaults
  * @param without kinds of objects to leave out
- * @param hooks what to do with Helm's hooks; null = refuse the hooks that depend on Helm's order of execution
+ * @param hooks what to do with hooks; null = order them if Helm would wait for one
  * @param clusters the only clusters that the application may run in; empty = all
  * @param entry what happens to the application's entry (such as an Ingress) in a move; null = not specified
  * @param data the fields of the component's {@code data}; empty = its claims do not move
@@ -49,7 +35,7 @@ public record ManifestApplicationFactory(
         List<String> tiers,
         Map<Objective, Double> weights,
         List<String> without,
-        HelmHookFilter.@Nullable HookPolicy hooks,
+        @Nullable HookPolicy hooks,
         List<String> clusters,
         @Nullable String entry,
         Map<String, String> data)
@@ -68,61 +54,17 @@ public record ManifestApplicationFactory(
             ".*]\\.data(\\..*)?",
             "--data");
 
-    private static final Pattern OBJECT = Pattern.compile("^spec\\.components\\[0]\\.manifests\\[\\d+]\\.?");
-
     /** Returns the application, or all of its problems. */
     public ReadResult<PreparedApplication> build(ManifestBundle bundle) {
-        byte[] document = Json.bytes(document(bundle.files.keySet()));
-        DocumentParseResult whole = ManifestFileInliner.inline(
-                StrictDocumentParser.inspect(document), name -> Optional.ofNullable(bundle.files.get(name)));
-        NamespaceRewriter namespaces = new NamespaceRewriter(key.namespace());
-        HelmHookFilter hookFilter = new HelmHookFilter(hooks);
-        ExcludedKindFilter kinds = new ExcludedKindFilter(without);
-        LocatedValue application = whole.document()
-                .map(at -> at.with(
-                        "spec",
-                        spec(
-                                at.field("spec").orElseThrow(),
-                                object -> kinds.keeps(object) && hookFilter.keeps(object),
-                                namespaces)))
-                .orElseThrow();
-        List<Problem> problems = new ArrayList<>(bundle.problems);
-        problems.addAll(whole.problems());
-        problems.addAll(hookFilter.problems);
-        if (application.value().at("/spec/components/0/manifests").isEmpty()) {
-            if (problems.isEmpty()) {
-                problems.add(InputProblemFormatter.noObjectsProblem());
-            }
-            // report only the problems found so far; an error about the empty list of manifests would just be their
-            // consequence
-            return ApplicationFileReader.refused(problems, ManifestApplicationFactory::withUserLocation, bundle.sizes);
-        }
-        List<String> remarks = new ArrayList<>(bundle.remarks);
-        remarks.addAll(namespaces.remarks());
-        remarks.addAll(kinds.remarks());
-        remarks.addAll(hookFilter.remarks());
-        return ApplicationFileReader.parseInlined(
-                        new DocumentParseResult(application, problems),
-                        ManifestApplicationFactory::withUserLocation,
-                        bundle.sizes,
-                        remarks)
-                .then(prepared -> ReadResult.ok(listingGeneratedValues(prepared, bundle.generated)));
+        // released command lines apply Argo CD's hooks with all other objects, and their users may rely on that
+        boolean hasHelmJobs = ApplicationAssembler.hasJobsOfHelm(bundle.objects());
+        HookPolicy policy = hooks != null ? hooks : hasHelmJobs ? HookPolicy.Ordered : HookPolicy.all;
+        return new ApplicationAssembler(key, without, policy, false)
+                .assemble(
+                        LocatedValue.withoutPosition(document()), bundle, ManifestApplicationFactory::withUserLocation);
     }
 
-    /** Lists the generated values in the document, except those of objects that were left out. */
-    private static PreparedApplication listingGeneratedValues(
-            PreparedApplication prepared, List<GeneratedValue> generated) {
-        Set<String> objects = CurrentVersion.objectsOf(prepared.application().spec());
-        List<GeneratedValue> published = generated.stream()
-                .filter(value -> objects.stream().anyMatch(id -> value.place().startsWith(id + "/")))
-                .toList();
-        return new PreparedApplication(
-                prepared.application(),
-                GeneratedValueAnnotation.with(prepared.document(), published),
-                prepared.remarks());
-    }
-
-    private ObjectNode document(Set<String> files) {
+    private ObjectNode document() {
         ObjectNode document = ApplicationExporter.head(key);
         ObjectNode spec = document.putObject("spec");
         if (!weights.isEmpty()) {
@@ -141,25 +83,8 @@ public record ManifestApplicationFactory(
             component.put("entry", entry);
         }
         data.forEach((field, value) -> component.withObjectProperty("data").put(field, value));
-        files.forEach(component.putArray("manifestFiles")::add);
-        return document;
-    }
 
-    private static LocatedValue spec(LocatedValue spec, Predicate<LocatedValue> kept, NamespaceRewriter namespaces) {
-        LocatedValue components = spec.field("components").orElseThrow();
-        LocatedValue component = components.items().get(0);
-        LocatedValue manifests = component.field("manifests").orElseThrow();
-        List<LocatedValue> objects = manifests.items().stream()
-                .flatMap(ManifestObjects::flat)
-                .filter(kept)
-                .toList();
-        LocatedValue rewritten = spec.with(
-                "components",
-                components.list(List.of(component.with("manifests", manifests.list(namespaces.rewrite(objects))))));
-        return namespaces
-                .meshLabels()
-                .map(labels -> rewritten.with("namespaceLabels", labels))
-                .orElse(rewritten);
+        return document;
     }
 
     /**
@@ -167,19 +92,12 @@ public record ManifestApplicationFactory(
      * document.
      */
     private static Problem withUserLocation(Problem problem) {
-        if (problem.file() != null) {
-            return at(problem, OBJECT.matcher(problem.path()).replaceFirst(""), problem.line(), problem.column());
-        }
+
         String option = OPTIONS.entrySet().stream()
                 .filter(each -> problem.path().matches(each.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse("the application");
-        return at(problem, option, 0, 0);
-    }
-
-    private static Problem at(Problem problem, String path, int line, int column) {
-        return new Problem(
-                problem.code(), path, line, column, problem.found(), problem.allowed(), problem.fix(), problem.file());
+        return new Problem(problem.code(), option, 0, 0, problem.found(), problem.allowed(), problem.fix(), null);
     }
 }

@@ -1,14 +1,19 @@
 package io.qonnect.client.changes.input;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.GeneratedValue;
 import io.qonnect.admission.document.AmbiguousScalarDetector;
+import io.qonnect.admission.document.LocatedValue;
+import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.changes.input.helm.Chart;
 import io.qonnect.client.changes.input.kustomize.KustomizationRenderer;
 import io.qonnect.client.changes.input.rendering.ManifestObjects;
 import io.qonnect.client.changes.input.rendering.RenderedManifests;
+import io.qonnect.client.rights.OperatorTasks;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ReadResult;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,15 +24,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Manifests for one application by file name, with the remarks and problems from reading them. */
 public final class ManifestBundle {
-    final Map<String, byte[]> files = new LinkedHashMap<>();
+    private final Map<String, List<LocatedValue>> files = new LinkedHashMap<>();
     final SizeLimitedFileReader sizes = new SizeLimitedFileReader();
     final List<String> remarks = new ArrayList<>();
     final List<GeneratedValue> generated = new ArrayList<>();
     final List<Problem> problems = new ArrayList<>();
+    final List<JsonNode> definitions = new ArrayList<>();
+
+    @Nullable
+    OperatorTasks operatorTasks;
 
     /**
      * Adds a source. Charts and Kustomizations are rendered first.
@@ -39,12 +50,12 @@ public final class ManifestBundle {
         switch (source.form()) {
             case Chart -> add(charts.apply(source.path()).render(release));
             case Kustomization -> add(KustomizationRenderer.render(source.path()));
-            case Folder, Applications -> addFolder(source.path());
+            case Folder, Applications -> addFiles(ClassifiedInputPath.files(source.path()));
             case File -> add(source.path());
         }
     }
 
-    private void add(Path file) {
+    void add(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             add(in, file.toString());
         } catch (IOException e) {
@@ -57,9 +68,9 @@ public final class ManifestBundle {
         add(name, sizes.read(in, name));
     }
 
-    /** Adds the manifests in a folder. Subfolders are left out, as kubectl does. */
-    private void addFolder(Path folder) {
-        for (Path file : ClassifiedInputPath.files(folder)) {
+    /** Adds those files of a folder that are manifests. */
+    void addFiles(List<Path> ofFolder) {
+        for (Path file : ofFolder) {
             if (ClassifiedInputPath.hasNoObject(file)) {
                 remarks.add(file + " is left out, as it has neither a kind nor an apiVersion.");
             } else {
@@ -68,7 +79,8 @@ public final class ManifestBundle {
         }
     }
 
-    private void add(RenderedManifests rendering) {
+    void add(RenderedManifests rendering) {
+        definitions.addAll(rendering.definitions());
         remarks.addAll(rendering.remarks());
         // each chart numbers its groups from 0
         int firstGroup = generated.size();
@@ -85,7 +97,14 @@ public final class ManifestBundle {
         } else if (ClassifiedInputPath.isKustomization(text)) {
             problems.add(InputProblemFormatter.ofKustomization(name));
         } else {
-            files.put(name, text);
+            ReadResult<List<LocatedValue>> documents = StrictDocumentParser.readFile(text);
+            documents.problems().forEach(problem -> problems.add(problem.withFile(name)));
+            files.put(
+                    name,
+                    documents.value().orElse(List.of()).stream()
+                            .flatMap(ManifestObjects::flat)
+                            .map(object -> object.withFile(name))
+                            .toList());
             remarks.addAll(AmbiguousScalarDetector.warnings(text, name));
         }
     }
@@ -93,6 +112,15 @@ public final class ManifestBundle {
     /** Returns the values of the Secrets among the manifests that can be read. */
     public SecretValueRedactor secrets() {
         return SecretValueRedactor.of(
-                files.values().stream().flatMap(ManifestObjects::in).toList());
+                objects().stream().map(LocatedValue::value).toList());
+    }
+
+    List<LocatedValue> objects() {
+        return files.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns what operators must do for the application of these manifests, even if it was refused; empty = none was assembled. */
+    public Optional<OperatorTasks> operatorTasks() {
+        return Optional.ofNullable(operatorTasks);
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Conditions that keep the leader from placing components: a pause of failovers because many clusters fell silent at
@@ -57,6 +58,12 @@ public final class PlacementBlockers {
             messages.add("the roll-out of generation " + rollout.generation()
                     + (rollout.message() == null ? "" : ": " + rollout.message()));
         }
+        decision.copies().stream()
+                .filter(copy -> copy.state().runs())
+                .flatMap(copy -> Stream.ofNullable(copy.hooks()))
+                .flatMap(run -> Stream.ofNullable(run.failure()))
+                .distinct()
+                .forEach(messages::add);
         Set<String> leftAlone = new TreeSet<>();
         decision.pending().stream()
                 .filter(one -> one.has(PendingReason.REPEATEDLY_FAILED))

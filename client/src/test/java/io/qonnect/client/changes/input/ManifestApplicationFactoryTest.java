@@ -3,7 +3,6 @@ package io.qonnect.client.changes.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
-import io.qonnect.client.changes.input.helm.HelmHookFilter;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.ReadResult;
 import java.io.ByteArrayInputStream;
@@ -101,22 +100,25 @@ class ManifestApplicationFactoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"pre-install", "post-install,post-upgrade", "pre-upgrade", "post-upgrade"})
-    void refusesHooksThatNeedAnOrder(String events) throws IOException {
-        assertThat(make(null, CONFIG.formatted(""), job(events)).sentences())
-                .singleElement()
-                .asString()
-                .startsWith("objects.yaml, line 3, column ")
-                .contains("has Helm run Job seed at a certain time (" + events + ")", "--hooks none", "--hooks all");
+    void ordersHooksThatHelmWaitsFor(String events) throws IOException {
+        assertThat(make(null, CONFIG.formatted(""), job(events))
+                        .orElseThrow()
+                        .application()
+                        .spec()
+                        .components()
+                        .get(0)
+                        .hookJobs())
+                .hasSize(1);
     }
 
     @Test
     void treatsHooksAsChosen() throws IOException {
-        PreparedApplication without = make(HelmHookFilter.HookPolicy.none, CONFIG.formatted(""), job("pre-install"))
-                .orElseThrow();
+        PreparedApplication without =
+                make(HookPolicy.none, CONFIG.formatted(""), job("pre-install")).orElseThrow();
         assertThat(names(without)).containsExactly("web");
-        assertThat(without.remarks()).containsExactly("Hooks left out: Job seed (pre-install).");
-        PreparedApplication with = make(HelmHookFilter.HookPolicy.all, CONFIG.formatted(""), job("pre-install"))
-                .orElseThrow();
+        assertThat(without.remarks()).containsExactly("Left out: Job seed (pre-install).");
+        PreparedApplication with =
+                make(HookPolicy.all, CONFIG.formatted(""), job("pre-install")).orElseThrow();
         assertThat(names(with)).containsExactly("web", "seed");
     }
 
@@ -133,7 +135,7 @@ class ManifestApplicationFactoryTest {
     @ParameterizedTest
     @ValueSource(strings = {"test", "pre-delete", "post-delete", "post-rollback"})
     void leavesOutHooksForOtherEvents(String events) throws IOException {
-        for (HelmHookFilter.HookPolicy choice : HelmHookFilter.HookPolicy.values()) {
+        for (HookPolicy choice : HookPolicy.values()) {
             assertThat(applied(make(choice, CONFIG.formatted(""), job(events)).orElseThrow()))
                     .containsExactly("web");
         }
@@ -141,7 +143,7 @@ class ManifestApplicationFactoryTest {
                 .containsExactly("web");
     }
 
-    private static ReadResult<PreparedApplication> make(HelmHookFilter.@Nullable HookPolicy hooks, String... objects)
+    private static ReadResult<PreparedApplication> make(@Nullable HookPolicy hooks, String... objects)
             throws IOException {
         ManifestBundle bundle = new ManifestBundle();
         byte[] text = String.join("\n---\n", objects).getBytes(StandardCharsets.UTF_8);

@@ -1,6 +1,7 @@
 package io.qonnect.kb.application.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,6 +37,20 @@ public final class Hooks {
                         && ToolMarks.of(object).stream()
                                 .anyMatch(mark ->
                                         DELETED_ON_SUCCESS.contains(mark.value().toLowerCase(Locale.ROOT))));
+    }
+
+    /** Whether the pods of a workload wait for the Job of a hook: an init container has the Job's name among its arguments. */
+    public static boolean isAwaitedBy(JsonNode job, JsonNode workload) {
+        return isJob(job)
+                && !isHook(workload)
+                && ManifestKind.podTemplate(workload)
+                        .at("/spec/initContainers")
+                        .valueStream()
+                        .map(container -> container.path("command") + " " + container.path("args"))
+                        .map(line -> List.of(line.split("[^-\\w]+", -1)))
+                        .anyMatch(
+                                words -> words.contains(job.at("/metadata/name").asText())
+                                        && words.stream().anyMatch(word -> word.startsWith("job")));
     }
 
     static int weight(JsonNode hook) {

@@ -53,7 +53,7 @@ public final class ToolMarks {
     public static final String HELM_HOOK = "helm.sh/hook";
     private static final String ARGO = "argocd.argoproj.io/";
     public static final String SYNC_WAVE = ARGO + "sync-wave";
-    private static final String ARGO_HOOK = ARGO + "hook";
+    public static final String ARGO_HOOK = ARGO + "hook";
     private static final String FLUX = "kustomize.toolkit.fluxcd.io/";
     private static final String FLUX_HELM = "helm.toolkit.fluxcd.io/";
 
@@ -154,6 +154,13 @@ public final class ToolMarks {
         return Stream.of(Effect.Skip, Effect.InstallHook, Effect.OtherHook)
                 .flatMap(effect -> marks.stream().filter(mark -> mark.effect() == effect))
                 .findFirst();
+    }
+
+    /** Whether an installation or upgrade applies an object. */
+    public static boolean isApplied(JsonNode object) {
+        return lifecycleMark(object)
+                .filter(mark -> mark.effect() != Effect.InstallHook)
+                .isEmpty();
     }
 
     /** Names an object with the whole value of one of its marks, as in {@code Job migrate (pre-install,pre-upgrade)}. */

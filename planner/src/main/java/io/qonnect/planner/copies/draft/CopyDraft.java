@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -495,7 +496,9 @@ public final class CopyDraft {
                 || before.replicas() != replicas
                 || before.unannounced() != unannounced
                 || before.paused() != paused
-                || !Objects.equals(before.hooks(), hooks)
+                || !Optional.ofNullable(before.hooks())
+                        .map(HookRun::jobId)
+                        .equals(Optional.ofNullable(hooks).map(HookRun::jobId))
                 || !before.lostClaims().equals(lostClaims)
                 || !Objects.equals(before.data(), dataTask)
                 || (state.runs() && !before.dnsTargets().equals(dnsTargets))

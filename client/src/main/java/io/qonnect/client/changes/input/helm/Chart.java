@@ -5,11 +5,12 @@ import io.qonnect.admission.document.SopsDetector;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.generated.ObjectField;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.changes.input.generated.GeneratedValueFinder;
 import io.qonnect.client.changes.input.rendering.InstalledProgram;
 import io.qonnect.client.changes.input.rendering.ManifestObjects;
 import io.qonnect.client.changes.input.rendering.RenderedManifests;
+import io.qonnect.kb.application.manifest.HookStage;
+import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.SafeText;
 import java.io.IOException;
@@ -26,8 +27,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A Helm chart, rendered by {@code helm template}.
@@ -38,7 +41,7 @@ import java.util.regex.Pattern;
  * @param target the cluster that it is rendered for
  */
 public record Chart(Path path, List<Path> values, List<String> settings, HelmTargetCluster target) {
-    private static final InstalledProgram HELM = new InstalledProgram("helm", "https://helm.sh/docs/intro/install/");
+    static final InstalledProgram HELM = new InstalledProgram("helm", "https://helm.sh/docs/intro/install/");
 
     /**
      * The separator of two templates. A line of three dashes alone is not enough, since it may occur within a block of
@@ -63,17 +66,26 @@ public record Chart(Path path, List<Path> values, List<String> settings, HelmTar
         return render(HELM, release);
     }
 
+    /** Renders the chart for an application with ordered hooks, which also gets the hooks that only an upgrade renders. */
+    public RenderedManifests renderWithUpgradeHooks(AppKey release) {
+        RenderedManifests rendered = render(release);
+        Map<String, String> files = new LinkedHashMap<>(rendered.files());
+        addUpgradeHooks(release, files);
+        return new RenderedManifests(files, rendered.remarks(), rendered.generated(), rendered.definitions());
+    }
+
     public RenderedManifests render(InstalledProgram helm, AppKey release) {
         values.forEach(Chart::refuseEncrypted);
         InstalledProgram.ProgramOutput printed = run(helm, release, target.common());
         Map<String, String> files = templates(printed.output());
         List<String> remarks = new ArrayList<>(printed.remarks());
         remarks.addAll(target.remarks());
-        if (files.keySet().removeIf(name -> DEFINITIONS.matcher(name).matches())) {
-            remarks.add("Left out: definitions of custom resources. The operators of a cluster install them: helm show"
-                    + " crds " + SuggestedCommandFormatter.shellQuote(path.toString())
-                    + " | kubectl apply --server-side -f -");
-        }
+        Set<String> ofDefinitions = files.keySet().stream()
+                .filter(DEFINITIONS.asMatchPredicate())
+                .collect(Collectors.toCollection(TreeSet::new));
+        List<JsonNode> definitions = ofDefinitions.stream()
+                .flatMap(name -> HelmDocuments.read(name, files.remove(name)).stream())
+                .toList();
         InstalledProgram.ProgramOutput again = run(helm, release, target.common());
         Set<String> unsteady = differing(files, again);
         GeneratedValueFinder.Result found =
@@ -83,7 +95,30 @@ public record Chart(Path path, List<Path> values, List<String> settings, HelmTar
                         + " differs each time, and changes whenever you publish: a time, a generated name or an annotation that restarts pods is not kept."
                         + " Give a fixed value with --set or --values."));
         differenceOfMembers(helm, release, files, unsteady).ifPresent(remarks::add);
-        return new RenderedManifests(files, remarks, found.generated());
+
+        return new RenderedManifests(files, remarks, found.generated(), definitions);
+    }
+
+    /** Adds the templates of hooks that a chart renders only if {@code .Release.IsUpgrade}. */
+    private void addUpgradeHooks(AppKey release, Map<String, String> files) {
+        Map<String, String> ofUpgrade;
+        try {
+            ofUpgrade = templates(
+                    run(HELM, release, target.common(), "--is-upgrade").output());
+        } catch (RequestFailed needsCluster) {
+            return; // many charts look their passwords up in an upgrade, and refuse to render without them
+        }
+        ofUpgrade.keySet().removeAll(files.keySet());
+        ofUpgrade.forEach((name, text) -> {
+            List<JsonNode> objects = objects(ofUpgrade, Set.of(name));
+            if (!objects.isEmpty()
+                    && objects.stream()
+                            .allMatch(object -> Hooks.isHook(object)
+                                    && !HookStage.PreInstall.has(object)
+                                    && !HookStage.PostInstall.has(object))) {
+                files.put(name, text);
+            }
+        });
     }
 
     private static List<JsonNode> objects(Map<String, String> templates, Set<String> names) {
@@ -93,10 +128,12 @@ public record Chart(Path path, List<Path> values, List<String> settings, HelmTar
                 .toList();
     }
 
-    private InstalledProgram.ProgramOutput run(InstalledProgram helm, AppKey release, HelmCapabilities capabilities) {
+    private InstalledProgram.ProgramOutput run(
+            InstalledProgram helm, AppKey release, HelmCapabilities capabilities, String... flags) {
         List<String> arguments = new ArrayList<>(
                 List.of("template", "--skip-tests", "--include-crds", "--namespace", release.namespace()));
         arguments.addAll(capabilities.arguments());
+        arguments.addAll(List.of(flags));
         values.forEach(file -> arguments.addAll(List.of("--values", file.toString())));
         settings.forEach(setting -> arguments.addAll(List.of("--set", setting)));
         // an absolute path cannot be mistaken for an option or for a chart in a repository

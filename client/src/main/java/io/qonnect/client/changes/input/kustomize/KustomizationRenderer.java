@@ -21,6 +21,7 @@ public final class KustomizationRenderer {
         InstalledProgram.ProgramOutput printed = kubectl.run(
                 "the Kustomization " + folder,
                 List.of("kustomize", "--", folder.toAbsolutePath().toString()));
-        return new RenderedManifests(Map.of(folder + ", rendered", printed.output()), printed.remarks(), List.of());
+        return new RenderedManifests(
+                Map.of(folder + ", rendered", printed.output()), printed.remarks(), List.of(), List.of());
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.client.changes.input.rendering;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.GeneratedValue;
 import java.util.List;
 import java.util.Map;
@@ -10,5 +11,7 @@ import java.util.Map;
  * @param files texts by the name that messages use, in the order of the output
  * @param remarks warnings for the user, one sentence each
  * @param generated the values that another rendering would give otherwise
+ * @param definitions the definitions of custom resources in the folders {@code crds}
  */
-public record RenderedManifests(Map<String, String> files, List<String> remarks, List<GeneratedValue> generated) {}
+public record RenderedManifests(
+        Map<String, String> files, List<String> remarks, List<GeneratedValue> generated, List<JsonNode> definitions) {}

@@ -102,11 +102,7 @@ class RenderedManifestsTest {
             """);
         RenderedManifests rendering = new Chart(folder, List.of(), List.of(), NOWHERE).render(helm, SHOP);
         assertThat(rendering.files()).containsOnlyKeys("web/templates/crds/service.yaml");
-        assertThat(rendering.remarks())
-                .singleElement()
-                .asString()
-                .startsWith("Left out: definitions of custom resources.")
-                .contains("helm show crds " + folder);
+        assertThat(rendering.definitions()).singleElement().asString().contains("CustomResourceDefinition");
     }
 
     /** A password that changes with each rendering would lock an application out of its data. */

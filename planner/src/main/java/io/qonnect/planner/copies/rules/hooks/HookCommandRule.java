@@ -34,7 +34,10 @@ public final class HookCommandRule {
         if (copy.generation() != draft.input.wish().generation()) {
             // a copy that goes back to the baseline repeats no hook
             return told != null && isNewVersion
-                    ? told.withStage(HookStage.Done).withWishHash("").withRelease("")
+                    ? told.withStage(HookStage.Done)
+                            .withWishHash("")
+                            .withRelease("")
+                            .withFailure(null)
                     : told;
         }
         HookRun run = draft.hooks();

@@ -14,6 +14,7 @@ import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.ObservedCopy;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,15 +47,18 @@ final class HookSequence {
         HookRun run = last == null
                 ? first(release.get())
                 : last.wishHash().equals(wish.hash()) ? last : forRelease(last, release.get(), isNewVersion);
-        if (draft.input.resumed() && slots.stream().anyMatch(slot -> reports(slot, ComponentReport.HOOK_FAILED))) {
+        if (draft.input.resumed() && run.failure() != null) {
             run = run.withAttempt(newAttempt());
         }
         while (run.stage() != HookStage.Done && hasEnded(run)) {
             run = run.withStage(stageAfter(run))
                     .withInstalling(run.installing() && run.stage().holdsVersion());
         }
-        if (last != null && !last.jobId().equals(run.jobId())) {
-            draft.addCause(DecisionCause.CopyReported, "its hooks are at the stage " + run.stage());
+        run = run.withFailure(failureOf(run));
+        if (last != null && !(last.jobId().equals(run.jobId()) && Objects.equals(last.failure(), run.failure()))) {
+            draft.addCause(
+                    DecisionCause.CopyReported,
+                    Objects.requireNonNullElse(run.failure(), "its hooks are at the stage " + run.stage()));
         }
         return run.stage().holdsVersion()
                 ? run
@@ -75,7 +79,8 @@ final class HookSequence {
                 release,
                 wish.hash(),
                 List.of(),
-                current == null ? null : current.baseline());
+                current == null ? null : current.baseline(),
+                null);
     }
 
     /** Tells an installation from what runs already: a version without hooks, an adopted release, or the copies that a restore finds. */
@@ -138,11 +143,7 @@ final class HookSequence {
             return runners(HookStage.PostSync).isEmpty() || slots.stream().allMatch(this::isAvailable);
         }
         return runners(run.stage()).stream()
-                .allMatch(slot -> reports(slot, ComponentReport.HOOKS_DONE)
-                        && decided(slot)
-                                .map(Copy::hooks)
-                                .filter(told -> told.jobId().equals(run.jobId()))
-                                .isPresent());
+                .allMatch(slot -> report(slot, run, ComponentReport.HOOKS_DONE).isPresent());
     }
 
     private boolean isAvailable(Slot slot) {
@@ -160,11 +161,20 @@ final class HookSequence {
                 .toList();
     }
 
-    private boolean reports(Slot slot, String reason) {
+    private @Nullable String failureOf(HookRun run) {
+        return slots.stream()
+                .flatMap(slot -> report(slot, run, ComponentReport.HOOK_FAILED).stream()
+                        .map(seen -> slot.component() + " in " + draft.target(slot) + ": " + seen.text()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns a slot's report on the present stage and attempt of a run, if that report has the given reason. */
+    private Optional<ObservedCopy> report(Slot slot, HookRun run, String reason) {
         return decided(slot)
+                .filter(copy -> copy.hooks() != null && copy.hooks().jobId().equals(run.jobId()))
                 .map(draft.input::seen)
-                .filter(seen -> reason.equals(seen.reason()))
-                .isPresent();
+                .filter(seen -> reason.equals(seen.reason()));
     }
 
     private Optional<Copy> decided(Slot slot) {

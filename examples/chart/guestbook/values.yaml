@@ -1,0 +1,5 @@
+# An image with PostgreSQL and busybox.
+image: postgres:15
+# The version of the schema, which the migration records and the web server shows.
+schema: 1
+migration: CREATE TABLE IF NOT EXISTS notes (id bigint PRIMARY KEY)
