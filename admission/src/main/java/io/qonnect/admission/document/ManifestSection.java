@@ -1,5 +1,6 @@
 package io.qonnect.admission.document;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +16,7 @@ enum ManifestSection {
 
     /**
      * The document is an application. Its manifests are under {@code spec.components[].manifests}, or in the research
-     * paper's format under {@code cloud_svc}, {@code fog_svc} and {@code edge_svc}.
+     * paper's format under {@code cloud_svc}, {@code fog_svc} and {@code edge_svc}. The values of its chart count too, because Helm reads them by the same rules.
      */
     OF_APPLICATION;
 
@@ -23,6 +24,7 @@ enum ManifestSection {
     static final int DEPTH = 4;
 
     private static final List<String> MANIFESTS = List.of("spec", "components", "", "manifests");
+    private static final List<String> VALUES = List.of("spec", "source", "values");
     private static final Set<String> TIERS = Set.of("cloud_svc", "fog_svc", "edge_svc");
 
     /**
@@ -33,6 +35,6 @@ enum ManifestSection {
         if (this != OF_APPLICATION || path.isEmpty()) {
             return this == EVERYWHERE;
         }
-        return path.equals(MANIFESTS) || TIERS.contains(path.get(0));
+        return path.equals(MANIFESTS) || Collections.indexOfSubList(path, VALUES) == 0 || TIERS.contains(path.get(0));
     }
 }
