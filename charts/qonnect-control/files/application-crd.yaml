@@ -416,6 +416,10 @@ spec:
                   to the same data in every cluster. Disposable: the data may be lost.'
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              hooks:
+                description: Runs the hooks of Helm and Argo CD in their stages, once for each installation or upgrade. Without
+                  it, they are ordinary objects. One of Ordered.
+                type: string
               namespaceLabels:
                 description: Labels that the namespace gets in every cluster, by which Istio gives pods its proxy.
                 type: object

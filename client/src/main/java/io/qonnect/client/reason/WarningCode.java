@@ -293,6 +293,11 @@ public enum WarningCode {
             RunbookEntry.CALLS_NOT_LINKED,
             "Calls of <caller> to <host> work only within one cluster, because <cause>.",
             "Remove the cause, or keep both in one cluster."),
+    CLUSTERS_NOT_CONNECTED(
+            Form.WARNING,
+            RunbookEntry.CALLS_NOT_LINKED,
+            "<caller> calls Service <service>, and the two may be placed in <from> and <to>, between which that call has no way.",
+            "Connect the clusters, allow only connected ones, or keep both in one component."),
     CALLS_LEAD_NOWHERE(
             Form.NOTE,
             RunbookEntry.CALLS_NOT_LINKED,

@@ -3,8 +3,8 @@ package io.qonnect.cli.command.application;
 import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.changes.input.ApplicationFileReader;
 import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
+import io.qonnect.client.changes.input.InputProblemFormatter;
 import io.qonnect.client.changes.input.generated.GeneratedValueEditor;
 import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
@@ -65,7 +65,7 @@ final class GeneratedValueOptions {
                         in.readNBytes(StrictDocumentParser.LIMIT + 1),
                         readsStandardInput() ? "standard input" : keepFrom.toString());
             } catch (IOException e) {
-                return ReadResult.refused(List.of(ApplicationFileReader.unreadable(keepFrom, e)));
+                return ReadResult.refused(List.of(InputProblemFormatter.unreadable(keepFrom, e)));
             }
         }
         List<String> remarks = Stream.concat(prepared.remarks().stream(), editor.remarks().stream())

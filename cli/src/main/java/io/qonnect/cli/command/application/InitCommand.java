@@ -98,7 +98,7 @@ public final class InitCommand extends BaseCommand {
             names = "--out",
             paramLabel = "FILE",
             description = "The file to write, which must not exist; default ${DEFAULT-VALUE}.")
-    Path file = Path.of(ApplicationFileReader.DOCUMENT);
+    Path file = Path.of(ClassifiedInputPath.DOCUMENT);
 
     @Override
     public Integer call() throws IOException {

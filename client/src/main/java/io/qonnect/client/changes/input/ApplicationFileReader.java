@@ -12,7 +12,6 @@ import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.kb.application.Application;
-import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
@@ -20,7 +19,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
@@ -37,8 +35,6 @@ import java.util.stream.Stream;
  * or that it has as its {@code source}, which are inlined. File names are relative to the document.
  */
 public final class ApplicationFileReader {
-    /** Name of the application document in a folder. */
-    public static final String DOCUMENT = "application.yaml";
 
     private ApplicationFileReader() {}
 
@@ -84,35 +80,19 @@ public final class ApplicationFileReader {
         }
     }
 
-    private static Problem missing(String file, String found, String fix) {
-        return new Problem(ErrorCodes.NO_FILE, "", 0, 0, found, "it must be a readable file", fix, file);
-    }
-
-    /** Reads a file, or the {@value #DOCUMENT} of a folder. */
+    /** Reads a file, or the {@value ClassifiedInputPath#DOCUMENT} of a folder. */
     public static ReadResult<PreparedApplication> read(Path inputPath) {
         return read(inputPath, SourceContext.offline());
     }
 
     public static ReadResult<PreparedApplication> read(Path inputPath, SourceContext context) {
-        Path file = Files.isDirectory(inputPath) ? inputPath.resolve(DOCUMENT) : inputPath;
+        Path file = Files.isDirectory(inputPath) ? inputPath.resolve(ClassifiedInputPath.DOCUMENT) : inputPath;
         Path parent = file.toAbsolutePath().getParent();
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, parent == null ? file.toAbsolutePath() : parent, file.toString(), context);
         } catch (IOException e) {
-            return ReadResult.refused(List.of(unreadable(file, e)));
+            return ReadResult.refused(List.of(InputProblemFormatter.unreadable(file, e)));
         }
-    }
-
-    /** Returns a problem that explains why a file cannot be read, and what to do. */
-    public static Problem unreadable(Path file, IOException cause) {
-        String name = file.toString();
-        if (name.matches("(https?|oci):/.*")) {
-            String address = name.replaceFirst(":/+", "://");
-            String fetch = name.startsWith("oci") ? "helm pull " : "curl -fsSLO ";
-            return missing(address, "is on the web", "Fetch it first: " + fetch + address);
-        }
-        String found = cause instanceof NoSuchFileException ? "is not there" : "cannot be read";
-        return missing(name, found, "Check its name and rights");
     }
 
     /** Reads an application from a stream. File names in it are relative to the directory. */

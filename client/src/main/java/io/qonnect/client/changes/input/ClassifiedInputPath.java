@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * @param path a file for a single file or a chart archive, and a folder for all other forms
  */
 public record ClassifiedInputPath(InputType form, Path path) {
+    /** Name of the application document in a folder. */
+    public static final String DOCUMENT = "application.yaml";
+
     private static final String CHART = "Chart.yaml";
     private static final Set<String> KUSTOMIZATIONS =
             Set.of("kustomization.yaml", "kustomization.yml", "Kustomization");
@@ -57,7 +60,7 @@ public record ClassifiedInputPath(InputType form, Path path) {
     }
 
     private static ClassifiedInputPath ofFolder(Path folder) {
-        Path document = folder.resolve(ApplicationFileReader.DOCUMENT);
+        Path document = folder.resolve(DOCUMENT);
         if (Files.exists(document)) {
             return new ClassifiedInputPath(InputType.File, document);
         }

@@ -2,6 +2,9 @@ package io.qonnect.client.changes.input;
 
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -64,5 +67,21 @@ public final class InputProblemFormatter {
                     + " helm template --namespace, or give the chart itself to publish -f.");
         }
         return all;
+    }
+
+    /** Returns a problem that explains why a file cannot be read, and what to do. */
+    public static Problem unreadable(Path file, IOException cause) {
+        String name = file.toString();
+        if (name.matches("(https?|oci):/.*")) {
+            String address = name.replaceFirst(":/+", "://");
+            String fetch = name.startsWith("oci") ? "helm pull " : "curl -fsSLO ";
+            return missing(address, "is on the web", "Fetch it first: " + fetch + address);
+        }
+        String found = cause instanceof NoSuchFileException ? "is not there" : "cannot be read";
+        return missing(name, found, "Check its name and rights");
+    }
+
+    private static Problem missing(String file, String found, String fix) {
+        return new Problem(ErrorCodes.NO_FILE, "", 0, 0, found, "it must be a readable file", fix, file);
     }
 }

@@ -59,7 +59,7 @@ public final class ManifestBundle {
         try (InputStream in = Files.newInputStream(file)) {
             add(in, file.toString());
         } catch (IOException e) {
-            problems.add(ApplicationFileReader.unreadable(file, e));
+            problems.add(InputProblemFormatter.unreadable(file, e));
         }
     }
 

@@ -3,8 +3,8 @@ package io.qonnect.client.changes.seal;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.document.YamlSpan;
 import io.qonnect.client.RequestFailed;
-import io.qonnect.client.changes.input.ApplicationFileReader;
 import io.qonnect.client.changes.input.ClassifiedInputPath;
+import io.qonnect.client.changes.input.InputProblemFormatter;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.problem.ReadResult;
@@ -138,7 +138,7 @@ public final class SecretsFileSet {
         try (InputStream in = file.equals(STANDARD_INPUT) ? standardInput : Files.newInputStream(file)) {
             read = SecretsFile.read(in.readNBytes(StrictDocumentParser.LIMIT + 1), own);
         } catch (IOException e) {
-            read = ReadResult.refused(List.of(ApplicationFileReader.unreadable(file, e)));
+            read = ReadResult.refused(List.of(InputProblemFormatter.unreadable(file, e)));
         }
         if (read.isOk()) {
             members.put(id, new Member(file, read.orElseThrow()));

@@ -41,6 +41,7 @@ public final class ChangeWarnings {
         }
         warnings.addAll(ofHandovers(admitted));
         warnings.addAll(UnroutedCallDetector.unlinkedInView(wish.application(), spec, view));
+        UnconnectedClusterWarning.of(spec, view.clusters().values()).ifPresent(warnings::add);
         warnings.addAll(IgnoredInput.ofApplication(spec, view));
         return warnings;
     }

@@ -84,8 +84,9 @@ public record Chart(Path path, List<Path> values, List<String> settings, HelmTar
                 .filter(DEFINITIONS.asMatchPredicate())
                 .collect(Collectors.toCollection(TreeSet::new));
         List<JsonNode> definitions = ofDefinitions.stream()
-                .flatMap(name -> HelmDocuments.read(name, files.remove(name)).stream())
+                .flatMap(name -> HelmDocuments.read(name, files.getOrDefault(name, "")).stream())
                 .toList();
+        files.keySet().removeAll(ofDefinitions);
         InstalledProgram.ProgramOutput again = run(helm, release, target.common());
         Set<String> unsteady = differing(files, again);
         GeneratedValueFinder.Result found =
