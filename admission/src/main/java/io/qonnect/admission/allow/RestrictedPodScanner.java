@@ -1,6 +1,8 @@
 package io.qonnect.admission.allow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.qonnect.kb.camel.CamelManifestInspector;
+import io.qonnect.kb.camel.CamelTraitEditor;
 import io.qonnect.kb.problem.SafeText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,9 +28,30 @@ public final class RestrictedPodScanner {
     private RestrictedPodScanner() {}
 
     public static Stream<Need> needs(JsonNode object) {
-        return object.path("spec").findParents("containers").stream()
-                .flatMap(pod -> faults(pod).stream())
+        return Stream.concat(
+                        object.path("spec").findParents("containers").stream().flatMap(pod -> faults(pod).stream()),
+                        faultsOfTraits(object))
                 .map(fault -> new Need(Need.POD_SECURITY, fault, "", fault, "", false));
+    }
+
+    /** Names the traits of an integration that ask for more than the profile allows. Camel K decides what they leave open. */
+    private static Stream<String> faultsOfTraits(JsonNode object) {
+        return Stream.of("container", "security-context")
+                .filter(name ->
+                        CamelManifestInspector.isIntegration(object) && asksForMore(CamelTraitEditor.of(object, name)))
+                .map(name -> "asks for root or further rights in its trait " + name);
+    }
+
+    private static boolean asksForMore(JsonNode trait) {
+        return trait.path("runAsUser").asLong(1) == 0
+                || trait.path("allowPrivilegeEscalation").asBoolean()
+                || !addsOnlyBind(trait.path("capabilitiesAdd"));
+    }
+
+    private static boolean addsOnlyBind(JsonNode added) {
+        return (added.isTextual() ? Stream.of(added) : added.valueStream())
+                .map(JsonNode::asText)
+                .allMatch("NET_BIND_SERVICE"::equals);
     }
 
     private static List<String> faults(JsonNode pod) {
@@ -74,12 +97,7 @@ public final class RestrictedPodScanner {
                             .valueStream()
                             .map(JsonNode::asText)
                             .anyMatch("ALL"::equals));
-            rules.put(
-                    "no added capability but NET_BIND_SERVICE",
-                    own.at("/capabilities/add")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .allMatch("NET_BIND_SERVICE"::equals));
+            rules.put("no added capability but NET_BIND_SERVICE", addsOnlyBind(own.at("/capabilities/add")));
             rules.put("seccompProfile.type: RuntimeDefault", own.has("seccompProfile") || shared.has("seccompProfile"));
         }
         return rules.entrySet().stream()

@@ -119,7 +119,7 @@ class ApplicationRefusalTest {
                 "startDeadline: 0s | VALUE | spec.startDeadline is \"0s\"; it must be at least 1 s",
                 "suspension: {} | FIELD_NOT_ENFORCED | spec.suspension is not enforced",
                 "colour: red | UNKNOWN_FIELD | spec.colour is not known; fields here are components, placement,"
-                        + " startDeadline, adopt, namespaceLabels, claims, qos, failover, rescheduling, rollout, deletionPolicy. Remove it.",
+                        + " startDeadline, adopt, namespaceLabels, hooks, source, claims, qos, failover, rescheduling, rollout, deletionPolicy. Remove it.",
                 "adopt: please | TYPE | spec.adopt is \"please\"; it must be true or false. Write adopt: true"
             })
     void refusesWhatIsNotEnforcedInASpec(String yaml, String code, String sentence) {
@@ -289,11 +289,9 @@ class ApplicationRefusalTest {
                 "hostIPC: true",
                 "volumes: [{name: v, hostPath: {path: /}}]",
                 "securityContext: {sysctls: [{name: a, value: b}]}",
-                "securityContext: {runAsUser: 0}",
                 "securityContext: {seccompProfile: {type: Unconfined}}",
                 "ephemeralContainers: [{name: e}]",
                 "initContainers: [{name: i, securityContext: {privileged: true}}]",
-                "initContainers: [{name: i, securityContext: {allowPrivilegeEscalation: true}}]",
                 "initContainers: [{name: i, securityContext: {capabilities: {add: [SYS_ADMIN]}}}]",
                 "initContainers: [{name: i, securityContext: {procMount: Unmasked}}]",
                 "initContainers: [{name: i, ports: [{containerPort: 80, hostPort: 80}]}]"

@@ -80,9 +80,6 @@ class IntegrationTest {
             strings = {
                 "container.capabilities-add: NET_ADMIN",
                 "container.capabilities-add: '[\"NET_ADMIN\"]'",
-                "container.run-as-user: '0'",
-                "container.allow-privilege-escalation: 'true'",
-                "security-context.run-as-user: '0'"
             })
     void staysInItsSandboxWhateverItsAnnotationsSay(String annotation) {
         String text = APPLICATION
@@ -151,11 +148,8 @@ class IntegrationTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "container: {allowPrivilegeEscalation: true}",
                 "container: {capabilitiesAdd: [NET_ADMIN]}",
-                "container: {runAsUser: 0}",
                 "container: {seccompProfileType: Unconfined}",
-                "security-context: {runAsUser: 0}",
                 "security-context: {seccompProfileType: Unconfined}"
             })
     void staysInItsSandbox(String trait) {

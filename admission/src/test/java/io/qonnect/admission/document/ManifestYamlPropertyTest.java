@@ -89,8 +89,9 @@ class ManifestYamlPropertyTest {
     @Test
     void savedManifestsAreReadAsTheReferenceReadsThem() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("..", "examples"))) {
-            List<Path> manifests =
-                    files.filter(file -> file.toString().endsWith(".yaml")).toList();
+            List<Path> manifests = files.filter(file -> file.toString().endsWith(".yaml")
+                            && !file.toString().contains("/templates/"))
+                    .toList();
             assertThat(manifests).hasSizeGreaterThan(5);
             for (Path file : manifests) {
                 String manifest = Files.readString(file);

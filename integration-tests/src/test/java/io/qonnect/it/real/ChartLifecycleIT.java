@@ -85,9 +85,9 @@ class ChartLifecycleIT {
         Files.writeString(
                 file.resolveSibling("store.json"), Json.text(federation.store().secretManifest("store")));
         edit("(?s)  adopt: true.*", """
-  components:
-  - {name: db, select: [StatefulSet/db], data: {store: store, maxPause: 3m}, manifestFiles: [store.json]}
-""");
+              components:
+              - {name: db, select: [StatefulSet/db], data: {store: store, maxPause: 3m}, manifestFiles: [store.json]}
+            """);
     }
 
     private void drain(String selector) {

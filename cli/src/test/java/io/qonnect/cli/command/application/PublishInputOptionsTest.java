@@ -230,7 +230,7 @@ class PublishInputOptionsTest {
         String cure = err.toString().lines().reduce((first, last) -> last).orElseThrow();
         assertThat(cure).endsWith(" --name shop --without ClusterRole --dry-run=client");
         assertThat(runLine(cure.substring(cure.indexOf("publish -f ")))).isZero();
-        assertThat(err.toString()).contains("Left out, for the operators of the clusters to apply: ClusterRole all.\n");
+        assertThat(err.toString()).contains("an operator must apply ClusterRole all.");
     }
 
     @Test

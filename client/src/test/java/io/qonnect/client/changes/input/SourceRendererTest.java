@@ -159,18 +159,18 @@ class SourceRendererTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-source: {manifests: .}, components: [{name: a, select: [Deployment/dbs]}] | Write "Deployment/db"
-source: {manifests: .}, components: [{name: a, select: {matchLabels: {app: x}}}] | matches nothing
-source: {manifests: .}, components: [{name: a, select: []}] | matches nothing
-source: {manifests: .}, components: [{name: a, select: Deployment/db}, {name: b, select: Deployment/db}] | as the component a does
-source: {manifests: ., split: true}, components: [{name: database}] | makes the components db, web
-source: {manifests: gone} | a path that exists
-source: {manifests: ., values: {}} | values is not known
-source: {manifests: ., chart: .} | several things
-source: chart | nothing to render
-source: {chart: repo/shop} | version is missing
-source: {chart: repo/shop, version: ^1.2.0} | an exact version
-""")
+            source: {manifests: .}, components: [{name: a, select: [Deployment/dbs]}] | Write "Deployment/db"
+            source: {manifests: .}, components: [{name: a, select: {matchLabels: {app: x}}}] | matches nothing
+            source: {manifests: .}, components: [{name: a, select: []}] | matches nothing
+            source: {manifests: .}, components: [{name: a, select: Deployment/db}, {name: b, select: Deployment/db}] | as the component a does
+            source: {manifests: ., split: true}, components: [{name: database}] | makes the components db, web
+            source: {manifests: gone} | a path that exists
+            source: {manifests: ., values: {}} | values is not known
+            source: {manifests: ., chart: .} | several things
+            source: chart | nothing to render
+            source: {chart: repo/shop} | version is missing
+            source: {chart: repo/shop, version: ^1.2.0} | an exact version
+            """)
     void refusesWithTheLine(String spec, String reason) throws IOException {
         assertThat(read(spec).sentences()).singleElement().asString().contains("application.yaml, line 4", reason);
     }

@@ -17,10 +17,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UnconnectedClusterWarningTest {
     private final ApplicationSpec shop = ApplicationReader.read("""
-{apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: shop}, spec: {components: [
-  {name: web, manifests: [{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {url: 'http://api:80'}}]},
-  {name: api, manifests: [{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {selector: {app: api}, ports: [{port: 80}]}}]}]}}
-""".getBytes(StandardCharsets.UTF_8))
+            {apiVersion: qonnect.io/v1alpha1, kind: Application, metadata: {name: shop}, spec: {components: [
+              {name: web, manifests: [{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: {url: 'http://api:80'}}]},
+              {name: api, manifests: [{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {selector: {app: api}, ports: [{port: 80}]}}]}]}}
+            """.getBytes(StandardCharsets.UTF_8))
             .orElseThrow()
             .spec();
 
