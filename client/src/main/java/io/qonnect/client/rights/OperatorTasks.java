@@ -3,12 +3,12 @@ package io.qonnect.client.rights;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.manifest.AllowedKind;
+import io.qonnect.client.changes.input.SourceObjects;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.application.manifest.ManifestKind;
-import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.Json;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record OperatorTasks(AppKey application, List<JsonNode> objects, List<JsonNode> applied) {
     private static final int MAX_NAMED = 8;
-    private static final Set<String> BARE_WORKLOADS = Set.of("Pod", "ReplicaSet", "ReplicationController");
+
     private static final Pattern CLUSTER_WIDE = Pattern.compile(
             "Cluster.+|.+Class|.+WebhookConfiguration|CustomResourceDefinition|PersistentVolume|APIService");
 
@@ -46,29 +45,12 @@ public record OperatorTasks(AppKey application, List<JsonNode> objects, List<Jso
                         .toList());
     }
 
-    /** Whether an object is of a kind that no application may have, or is a right or custom resource that the user has excluded. */
-    public static boolean isForOperators(JsonNode object, boolean excluded) {
-        return ToolMarks.isApplied(object)
-                && ManifestKind.ofManifest(object)
-                        .map(kind -> excluded
-                                && (kind.isThirdParty()
-                                        || kind == ManifestKind.Role
-                                        || kind == ManifestKind.RoleBinding))
-                        .orElse(kind(object).matches("[A-Za-z]+") && !BARE_WORKLOADS.contains(kind(object)));
+    public static OperatorTasks of(SourceObjects source) {
+        return new OperatorTasks(source.application(), source.forOperators(), source.applied());
     }
 
     private static String kind(JsonNode object) {
         return object.path("kind").asText();
-    }
-
-    /** Returns the kinds that the user has yet to exclude, so that the application is accepted. */
-    public List<String> kindsToExclude() {
-        return applied.stream()
-                .filter(objects::contains)
-                .map(OperatorTasks::kind)
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /** Returns the tasks in one sentence; empty = there are none. */

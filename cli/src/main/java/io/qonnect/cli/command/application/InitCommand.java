@@ -9,8 +9,8 @@ import io.qonnect.client.changes.input.ApplicationFileReader;
 import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.changes.input.ClassifiedInputPath;
 import io.qonnect.client.changes.input.SourceContext;
+import io.qonnect.client.changes.input.SourceObjects;
 import io.qonnect.client.changes.input.helm.HelmRelease;
-import io.qonnect.client.rights.OperatorTasks;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.problem.SafeText;
@@ -174,11 +174,11 @@ public final class InitCommand extends BaseCommand {
         SourceContext context = SourceContext.offline();
         ReadResult<PreparedApplication> read =
                 ApplicationFileReader.read(Files.writeString(file, template.yaml(List.of())), context);
-        OperatorTasks tasks = context.bundle()
-                .operatorTasks()
+        SourceObjects objects = context.bundle()
+                .assembled()
                 .filter(found -> !found.applied().isEmpty())
                 .orElseThrow(() -> RequestFailed.refused(read.sentences()));
-        Files.writeString(file, template.yaml(tasks.kindsToExclude()));
+        Files.writeString(file, template.yaml(objects.kindsToExclude()));
         console().data("Wrote " + file + ".");
     }
 

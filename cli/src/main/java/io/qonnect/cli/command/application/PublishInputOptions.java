@@ -20,6 +20,7 @@ import io.qonnect.client.changes.input.InputProblemFormatter;
 import io.qonnect.client.changes.input.ManifestApplicationFactory;
 import io.qonnect.client.changes.input.ManifestBundle;
 import io.qonnect.client.changes.input.SourceContext;
+import io.qonnect.client.changes.input.SourceObjects;
 import io.qonnect.client.changes.input.helm.Chart;
 import io.qonnect.client.changes.input.helm.HelmTargetCluster;
 import io.qonnect.client.changes.operation.SetQos;
@@ -236,7 +237,9 @@ public final class PublishInputOptions {
     }
 
     private Optional<OperatorTasks> operatorTasks(ReadResult<PreparedApplication> read) {
-        return bundle.operatorTasks().or(() -> read.value().map(prepared -> OperatorTasks.of(prepared.application())));
+        return bundle.assembled()
+                .map(OperatorTasks::of)
+                .or(() -> read.value().map(prepared -> OperatorTasks.of(prepared.application())));
     }
 
     public boolean isGiven() {
@@ -245,7 +248,7 @@ public final class PublishInputOptions {
 
     /** Whether the input that was read is a document with a {@code source}. */
     boolean hasSource() {
-        return !buildsApplication() && bundle.operatorTasks().isPresent();
+        return !buildsApplication() && bundle.assembled().isPresent();
     }
 
     private List<ClassifiedInputPath> sources() {
@@ -275,7 +278,7 @@ public final class PublishInputOptions {
             sentences.add(missingNameHint(sources(), console));
         }
         List<String> kinds =
-                bundle.operatorTasks().map(OperatorTasks::kindsToExclude).orElse(List.of());
+                bundle.assembled().map(SourceObjects::kindsToExclude).orElse(List.of());
         if (!kinds.isEmpty() && hasSource()) {
             sentences.add("To leave out what only operators may apply, add to spec.source: without: " + kinds);
         } else if (!kinds.isEmpty()) {

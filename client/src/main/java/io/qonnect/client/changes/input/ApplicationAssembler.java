@@ -15,7 +15,6 @@ import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication
 import io.qonnect.client.changes.input.rendering.ManifestObjects;
 import io.qonnect.client.changes.input.split.ComponentSplitter;
 import io.qonnect.client.changes.input.split.HookRemarks;
-import io.qonnect.client.rights.OperatorTasks;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.application.manifest.ToolMarks;
@@ -127,7 +126,7 @@ record ApplicationAssembler(AppKey key, List<String> without, HookPolicy hooks, 
             Optional<ToolMarks.Mark> hook =
                     ToolMarks.lifecycleMark(object.value()).filter(mark -> mark.isHook() && hooks == HookPolicy.none);
             boolean excluded = without.contains(object.value().path("kind").asText());
-            if (hook.isEmpty() && OperatorTasks.isForOperators(object.value(), excluded)) {
+            if (hook.isEmpty() && SourceObjects.isForOperators(object.value(), excluded)) {
                 ofOperators.add(object.value());
             } else if (excluded || hook.isPresent()) {
                 leftOut.add(hook.map(mark -> ToolMarks.describe(object.value(), mark))
@@ -148,7 +147,7 @@ record ApplicationAssembler(AppKey key, List<String> without, HookPolicy hooks, 
                         id -> remarks.add(
                                 "Warning: " + SafeText.plain(id)
                                         + " has a generated value, and an operator gets another one than the application. Give that value in the chart's values."));
-        bundle.operatorTasks = new OperatorTasks(
+        bundle.assembled = new SourceObjects(
                 key,
                 ofOperators,
                 kept.stream()

@@ -9,7 +9,6 @@ import io.qonnect.client.changes.input.helm.Chart;
 import io.qonnect.client.changes.input.kustomize.KustomizationRenderer;
 import io.qonnect.client.changes.input.rendering.ManifestObjects;
 import io.qonnect.client.changes.input.rendering.RenderedManifests;
-import io.qonnect.client.rights.OperatorTasks;
 import io.qonnect.kb.application.manifest.SecretValueRedactor;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.Problem;
@@ -38,7 +37,7 @@ public final class ManifestBundle {
     final List<JsonNode> definitions = new ArrayList<>();
 
     @Nullable
-    OperatorTasks operatorTasks;
+    SourceObjects assembled;
 
     /**
      * Adds a source. Charts and Kustomizations are rendered first.
@@ -119,8 +118,8 @@ public final class ManifestBundle {
         return files.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Returns what operators must do for the application of these manifests, even if it was refused; empty = none was assembled. */
-    public Optional<OperatorTasks> operatorTasks() {
-        return Optional.ofNullable(operatorTasks);
+    /** Returns the objects of the application that was made of these manifests, even if it was refused; empty = none was assembled. */
+    public Optional<SourceObjects> assembled() {
+        return Optional.ofNullable(assembled);
     }
 }

@@ -195,8 +195,9 @@ class SourceRendererTest {
                         .problems())
                 .extracting(Problem::code)
                 .containsExactlyInAnyOrder(ErrorCodes.VALUE, ErrorCodes.POD_SECURITY, ErrorCodes.KIND_NOT_ALLOWED);
-        OperatorTasks tasks = context.bundle().operatorTasks().orElseThrow();
-        assertThat(tasks.kindsToExclude()).containsExactly("ClusterRole");
+        SourceObjects objects = context.bundle().assembled().orElseThrow();
+        OperatorTasks tasks = OperatorTasks.of(objects);
+        assertThat(objects.kindsToExclude()).containsExactly("ClusterRole");
         assertThat(tasks.describe().orElseThrow()).endsWith("apply ClusterRole setup; and let the agent patch pods.");
         assertThat(ManifestObjects.in(tasks.yaml(Map.of()).getBytes(StandardCharsets.UTF_8))
                         .map(ObjectIds::of))
