@@ -127,4 +127,26 @@ class InitCommandTest {
             server.stop(0);
         }
     }
+
+    @Test
+    void leavesOutAClusterWideObjectThatDependsOnCapabilities() throws IOException {
+        Path templates = Files.createDirectories(folder.resolve("shop/templates"));
+        Files.writeString(templates.resolveSibling("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
+        Files.writeString(templates.resolve("all.yaml"), """
+            apiVersion: v1
+            kind: ConfigMap
+            metadata: {name: shop}
+            ---
+            {{- if .Capabilities.APIVersions.Has "networking.k8s.io/v1/IngressClass" }}
+            apiVersion: networking.k8s.io/v1
+            kind: IngressClass
+            metadata: {name: shop}
+            {{- end }}
+            """);
+        run(ExitCode.OK, "init", folder.resolve("shop"), "--out", file());
+        assertThat(file()).content().contains("without: [IngressClass]");
+        assertThat(run(ExitCode.OK, "rbac", "-f", file()))
+                .contains("kind: IngressClass")
+                .doesNotContain("ConfigMap");
+    }
 }

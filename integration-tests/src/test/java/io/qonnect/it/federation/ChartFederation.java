@@ -68,6 +68,11 @@ final class ChartFederation implements AutoCloseable {
     }
 
     private static void enlarge(ClusterApiClient cluster) {
+        cluster.create(
+                new ApiResource("storage.k8s.io/v1", "storageclasses"),
+                null,
+                Yaml.tree(
+                        "{metadata: {name: any, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}, provisioner: example.org/test}"));
         for (JsonNode node : cluster.list(ApiResource.NODES, null, null)) {
             String name = node.at("/metadata/name").asText();
             cluster.patch(
@@ -93,7 +98,7 @@ final class ChartFederation implements AutoCloseable {
                         VOLUMES,
                         null,
                         Yaml.tree(
-                                "{metadata: {name: '%1$s'}, spec: {hostPath: {path: /%1$s}, capacity: %2$s, accessModes: %3$s, claimRef: {uid: '%1$s', namespace: %4$s, name: %5$s}}}"
+                                "{metadata: {name: '%1$s'}, spec: {storageClassName: any, hostPath: {path: /%1$s}, capacity: %2$s, accessModes: %3$s, claimRef: {uid: '%1$s', namespace: %4$s, name: %5$s}}}"
                                         .formatted(
                                                 uid,
                                                 claim.at("/spec/resources/requests"),

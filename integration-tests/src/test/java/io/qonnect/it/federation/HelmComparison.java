@@ -93,7 +93,7 @@ final class HelmComparison {
                 federation.ofHelm,
                 () -> judge((isChart
                                 ? "helm upgrade --install " + name + " src -f values.yaml " + String.join(" ", options)
-                                : "kubectl apply -f src")
+                                : "kubectl apply --server-side -f src")
                         + " -n " + name));
         List<String> hooks = hooksDuring(member, () -> publish(options));
         softly.assertThat(hooks)

@@ -46,6 +46,10 @@ final class ObjectFields {
             }
         }
         fields.keySet().removeIf(OF_CLUSTER.asMatchPredicate().or(OF_MANAGER.asMatchPredicate()));
+        // the API server stores or omits this default, depending on how "rollingUpdate: {}" is applied again
+        fields.entrySet()
+                .removeIf(field -> field.getKey().endsWith("/rollingUpdate/partition")
+                        && field.getValue().equals("0"));
         return fields;
     }
 

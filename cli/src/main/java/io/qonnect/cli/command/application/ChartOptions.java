@@ -45,6 +45,10 @@ final class ChartOptions {
 
     private boolean rendered;
 
+    boolean isRendered() {
+        return rendered;
+    }
+
     /** Whether options are given although no chart was rendered. */
     boolean isUnused() {
         return isAnySet() && !rendered;

@@ -277,6 +277,11 @@ public final class PublishInputOptions {
         if (InputProblemFormatter.isPlainManifests(problems)) {
             sentences.add(missingNameHint(sources(), console));
         }
+        if (chart.isRendered()
+                && problems.stream().anyMatch(problem -> problem.code().equals(ErrorCodes.POD_SECURITY))) {
+            sentences.add(
+                    "Most charts have a value that switches such a container or setting off: see `helm show values`.");
+        }
         List<String> kinds =
                 bundle.assembled().map(SourceObjects::kindsToExclude).orElse(List.of());
         if (!kinds.isEmpty() && hasSource()) {

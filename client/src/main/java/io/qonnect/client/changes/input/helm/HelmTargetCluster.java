@@ -34,6 +34,17 @@ public record HelmTargetCluster(HelmCapabilities common, HelmCapabilities widest
      */
     private static final Pattern ENTRY = Pattern.compile("[-./0-9A-Za-z]{1,400}");
 
+    /** The cluster-wide kinds that charts ask for. Without them, {@code init} and {@code rbac} would miss objects that {@code publish} renders. */
+    private static final List<AllowedKind> CLUSTER_WIDE = List.of(
+            new AllowedKind("admissionregistration.k8s.io/v1", "MutatingWebhookConfiguration"),
+            new AllowedKind("admissionregistration.k8s.io/v1", "ValidatingWebhookConfiguration"),
+            new AllowedKind("apiextensions.k8s.io/v1", "CustomResourceDefinition"),
+            new AllowedKind("networking.k8s.io/v1", "IngressClass"),
+            new AllowedKind("rbac.authorization.k8s.io/v1", "ClusterRole"),
+            new AllowedKind("rbac.authorization.k8s.io/v1", "ClusterRoleBinding"),
+            new AllowedKind("scheduling.k8s.io/v1", "PriorityClass"),
+            new AllowedKind("storage.k8s.io/v1", "StorageClass"));
+
     /**
      * Returns the rendering target for the member clusters that an application may run in.
      *
@@ -134,11 +145,11 @@ public record HelmTargetCluster(HelmCapabilities common, HelmCapabilities widest
     }
 
     /**
-     * Returns the kinds that QONNECT accepts and that every cluster serves. Kinds of operators, such as Camel K, are
+     * Returns the kinds that charts ask for and that every cluster serves. Kinds of operators, such as Camel K, are
      * left out because a cluster may lack them.
      */
     private static Set<String> accepted() {
-        return AllowedKind.all().stream()
+        return Stream.concat(AllowedKind.all().stream(), CLUSTER_WIDE.stream())
                 .filter(kind -> !kind.group().contains(".") || kind.group().endsWith(".k8s.io"))
                 .flatMap(kind -> Stream.of(kind.apiVersion(), kind.apiVersion() + "/" + kind.kind()))
                 .collect(Collectors.toSet());
