@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.operations.Shell;
-import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,10 +49,7 @@ class ChartLifecycleIT {
             publish("--wait", "--set=schema=3");
             assertServes(client, "2", "3");
 
-            publish("--set=schema=4,migration=no such statement");
-            real.awaitAsserted(
-                    () -> assertThat(real.run("get", "components", NAME)).contains("hook Job", "has failed"));
-            UserShell.print(real.run("describe", "app", NAME));
+            failMigrationTwice();
             assertServes(client, "2", "3");
             real.run("rollback", NAME, "--wait", TIMEOUT);
             assertServes(client, "2", "3");
@@ -81,12 +77,30 @@ class ChartLifecycleIT {
         assertThat(shell("helm list -q -n guestbook")).isBlank();
     }
 
+    private void failMigrationTwice() {
+        Operator.Result failed = new Operator(real.federation().bootstrapServers())
+                .attempt(
+                        "publish",
+                        "-f",
+                        file.toString(),
+                        "--set=schema=4,migration=no such statement",
+                        "--wait",
+                        "--timeout=90s");
+        UserShell.print(failed.out() + failed.err());
+        assertThat(failed.code()).isEqualTo(4);
+        real.awaitAsserted(() -> assertThat(real.run("get", "components", NAME)).contains("hook Job", "has failed"));
+        List<String> pods = Operator.pods(real.federation(), NAME);
+        real.run("resume", NAME);
+        real.await("the hook runs again", () -> !pods.containsAll(Operator.pods(real.federation(), NAME)));
+        real.awaitAsserted(() -> assertThat(real.run("get", "components", NAME)).contains("has failed"));
+        UserShell.print(real.run("describe", "app", NAME));
+    }
+
     private void letMove() throws IOException {
-        Files.writeString(
-                file.resolveSibling("store.json"), Json.text(federation.store().secretManifest("store")));
+        Files.writeString(file.resolveSibling("store.yaml"), federation.store().secretManifest("store"));
         edit("(?s)  adopt: true.*", """
               components:
-              - {name: db, select: [StatefulSet/db], data: {store: store, maxPause: 3m}, manifestFiles: [store.json]}
+              - {name: db, select: [StatefulSet/db], data: {store: store, maxPause: 3m}, manifestFiles: [store.yaml]}
             """);
     }
 

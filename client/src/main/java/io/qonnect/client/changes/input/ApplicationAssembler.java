@@ -9,6 +9,7 @@ import io.qonnect.admission.document.DocumentParseResult;
 import io.qonnect.admission.document.LocatedValue;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.admission.document.ValueChecks;
+import io.qonnect.admission.generated.ObjectField;
 import io.qonnect.admission.kubernetes.ManifestValueConverter;
 import io.qonnect.admission.manifest.HookFilter;
 import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
@@ -145,7 +146,7 @@ record ApplicationAssembler(AppKey key, List<String> without, HookPolicy hooks, 
                         .anyMatch(value -> value.place().startsWith(id + "/")))
                 .forEach(
                         id -> remarks.add(
-                                "Warning: " + SafeText.plain(id)
+                                "Warning: " + SafeText.plain(id, ObjectField.MAX_PLACE_LENGTH)
                                         + " has a generated value, and an operator gets another one than the application. Give that value in the chart's values."));
         bundle.assembled = new SourceObjects(
                 key,
