@@ -85,10 +85,10 @@ class ChartLifecycleIT {
                         file.toString(),
                         "--set=schema=4,migration=no such statement",
                         "--wait",
-                        "--timeout=90s");
-        UserShell.print(failed.out() + failed.err());
+                        TIMEOUT);
+        assertThat(failed.out()).contains("hook Job", "has failed");
         assertThat(failed.code()).isEqualTo(4);
-        real.awaitAsserted(() -> assertThat(real.run("get", "components", NAME)).contains("hook Job", "has failed"));
+
         List<String> pods = Operator.pods(real.federation(), NAME);
         real.run("resume", NAME);
         real.await("the hook runs again", () -> !pods.containsAll(Operator.pods(real.federation(), NAME)));

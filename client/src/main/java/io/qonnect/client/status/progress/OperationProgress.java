@@ -10,10 +10,12 @@ import io.qonnect.client.status.component.SpreadStatus;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.manifest.HookStage;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.HookRun;
 import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
@@ -55,7 +57,7 @@ public record OperationProgress(
         /** The application version is accepted, and no cluster can take a component now. */
         Pending,
         /**
-         * The application version is accepted, and is not tried again automatically: a component or its move with data failed too often, or its roll-out has stopped.
+         * The application version is accepted, and is not tried again automatically: a component or its move with data failed too often, a hook has failed, or its roll-out has stopped.
          */
         LeftAlone,
         /** All that can be removed now is gone. What remains is on clusters that are not ready. */
@@ -115,6 +117,10 @@ public record OperationProgress(
         if (rollout.filter(RolloutStatus::isStalled).isPresent()) {
             return of(Outcome.LeftAlone, "roll-out: " + rollout.get().describe());
         }
+        HookRun hooks = decision.get().hooks();
+        if (hooks != null && hooks.failure() != null) {
+            return of(Outcome.LeftAlone, hooks.failure());
+        }
         List<ComponentStatus> components = ComponentStatus.of(view, key);
         boolean leftAlone = components.stream()
                         .anyMatch(c -> c.waitsFor() != null
@@ -122,6 +128,9 @@ public record OperationProgress(
                                 && c.data().needsResume())
                 || decision.get().pending().stream().anyMatch(one -> one.has(PendingReason.REPEATEDLY_FAILED));
         OperationProgress progress = ofComponents(view, components, leftAlone ? Outcome.LeftAlone : Outcome.Pending);
+        if (progress.outcome() == Outcome.Done && hooks != null && hooks.stage() != HookStage.Done) {
+            return of(Outcome.Waiting, "waiting for its hooks");
+        }
         return rollout.filter(any -> progress.outcome() == Outcome.Waiting || progress.outcome() == Outcome.Done)
                 .map(progress::during)
                 .orElse(progress);
