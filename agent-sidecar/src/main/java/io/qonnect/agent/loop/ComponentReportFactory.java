@@ -86,7 +86,7 @@ final class ComponentReportFactory {
                 new ObservedComponentHealth(condition, pods.podsScheduled(), pods.ready(), pods.wanted(), null),
                 outcome);
         if (issue == null || ComponentReport.HOOKS_DONE.equals(outcome.reason())) {
-            return report;
+            return isFinal(outcome) ? report : report.withDeadlinePaused();
         }
         // a hook that finds no node has not begun, so another cluster may be tried
         return report.withReason(

@@ -3,16 +3,21 @@ package io.qonnect.client.changes.dryrun;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.analysis.whatif.ConsumptionEstimator;
 import io.qonnect.client.analysis.whatif.SettledFederation;
 import io.qonnect.client.analysis.whatif.SpreadFederation;
 import io.qonnect.client.changes.dryrun.DryRunResult.Place;
 import io.qonnect.client.status.explain.AppExplanation;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.record.Json;
 import io.qonnect.qos.explain.RejectionKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,5 +141,28 @@ class SpreadDryRunTest {
 
         assertThat(places).hasSize(2).first().isEqualTo(new Place("web", "a1", null, null, null));
         assertThat(places.get(1).sites()).extracting(SiteChanges::after).isEqualTo(2);
+    }
+
+    @Test
+    void hooksAreTakenToSucceed() {
+        SpreadFederation.withSites(federation, 1);
+        run("tier: fog", "");
+        Wish moved = version("tier: edge", "hooks: Ordered");
+        ApplicationSpec spec = moved.wanted().orElseThrow();
+        ComponentSpec web = spec.components().get(0);
+        ObjectNode hook =
+                Json.mapper().createObjectNode().put("apiVersion", "batch/v1").put("kind", "Job");
+        hook.putObject("metadata")
+                .put("name", "migrate")
+                .putObject("annotations")
+                .put("helm.sh/hook", "pre-upgrade,post-upgrade");
+        Wish withHook = moved.withSpec(spec.withComponents(List.of(web.withManifests(
+                Stream.concat(web.manifests().stream(), Stream.of(hook)).toList()))));
+        assertThat(new ServerDryRun(federation.state())
+                        .run(withHook, List.of())
+                        .outlook()
+                        .places())
+                .extracting(Place::then)
+                .containsExactly("shop-0");
     }
 }

@@ -266,6 +266,8 @@ final class SimulatedAgent {
                 .podsScheduled(true)
                 .readyReplicas(copy.replicas())
                 .wantedReplicas(copy.replicas())
+                // a dry run takes all hooks to succeed
+                .reason(copy.hooks() == null ? null : ComponentReport.HOOKS_DONE)
                 .build();
         if (last == null) {
             return report;

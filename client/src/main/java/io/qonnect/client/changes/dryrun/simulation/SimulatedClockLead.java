@@ -154,8 +154,7 @@ final class SimulatedClockLead {
      */
     private void readBaselines(Map<AppKey, Wish> inForce) {
         dryRunInput.decisions().forEach((key, decision) -> {
-            Long generation =
-                    decision.rollout() == null ? null : decision.rollout().baseline();
+            Long generation = decision.baseline();
             Wish wish = inForce.get(key);
             if (generation != null && wish != null && !wish.deleted()) {
                 feed(new LeadInput.BaselineRead(
