@@ -81,7 +81,7 @@ public final class ManifestFileInliner {
             checks.add(name.wrong(
                     ErrorCodes.NO_FILE,
                     "it must be a file beside the application or below it",
-                    "Correct the name, or add the file"));
+                    "Correct the name, or add the file. A chart or a folder goes under spec.source"));
             return List.of();
         }
         ReadResult<List<LocatedValue>> documents = StrictDocumentParser.readFile(content.get());

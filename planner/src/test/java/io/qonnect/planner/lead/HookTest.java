@@ -9,16 +9,25 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.manifest.HookStage;
 import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.decision.Copy;
+import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a whole lead on the hooks of an application whose component web has the hooks, and whose worker has none. */
@@ -31,8 +40,10 @@ class HookTest {
     private String mark = "helm.sh/hook: '" + BOTH + "'";
     private String ofSpec = "";
     private String ofWeb = "";
+    private String ofWorker = "";
     private String ofPods = "";
     private boolean hasWorker = true;
+    private boolean split = true;
     private long generation;
 
     private String deployment(String name, int version) {
@@ -50,9 +61,10 @@ class HookTest {
                                 ofSpec,
                                 ofWeb,
                                 deployment("web", version),
-                                job,
-                                hasWorker
-                                        ? ", {name: worker, manifests: [" + deployment("worker", version) + "]}"
+                                hasWorker && !split ? job + ", " + deployment("worker", version) : job,
+                                hasWorker && split
+                                        ? ", {name: worker, " + ofWorker + " manifests: ["
+                                                + deployment("worker", version) + "]}"
                                         : "");
         return ApplicationReader.read(document.getBytes(StandardCharsets.UTF_8))
                 .orElseThrow()
@@ -61,8 +73,14 @@ class HookTest {
 
     private void publish(Wish wish) {
         shop.publish(wish);
-        shop.lead.sheet(
-                hasWorker ? new String[] {"web a=1 b=0.5", "worker a=1 b=0.5"} : new String[] {"web a=1 b=0.5"});
+        score("a=1 b=0.5");
+    }
+
+    private void score(String totals) {
+        shop.lead.sheet(Stream.of("web", "worker")
+                .limit(hasWorker && split ? 2 : 1)
+                .map(component -> component + " " + totals)
+                .toArray(String[]::new));
     }
 
     private void hooksEnd(String cluster, String reason) {
@@ -258,5 +276,151 @@ class HookTest {
                 LeadFixture.APP, shop.lead.decision().stamp(), null));
         shop.lead.drain();
         assertThat(jobsIn("a")).hasSize(1).isNotEqualTo(failed);
+    }
+
+    @Test
+    void anUpgradeDuringADrainMovesTheOldVersionFirst() {
+        rollOut(1);
+        shop.publish(wish(2));
+        shop.lead.declare("a", ClusterRegistration::asDraining);
+        shop.lead.sheet("web b=1", "worker b=1");
+        assertThat(shop.lead.the("web", "b").generation()).isEqualTo(1);
+        shop.lead.lasts("web", "b");
+        assertThat(stageIn("b")).isEqualTo(HookStage.PreUpgrade);
+        hooksEnd("b", ComponentReport.HOOKS_DONE);
+        shop.lead.settle();
+        assertThat(shop.lead.the("web", "b").generation()).isEqualTo(2);
+        assertThat(shop.lead.the("worker", "b").generation()).isEqualTo(2);
+    }
+
+    @Test
+    void aHookThatFailsRightAfterAMoveIsNotTriedElsewhere() {
+        rollOut(1);
+        shop.lead.sheet("web b=1 a=0.1", "worker a=1");
+        shop.lead.lasts("web", "b");
+        shop.publish(wish(2));
+        shop.lead.sheet("web b=1 a=0.1", "worker a=1");
+        hooksEnd("b", ComponentReport.HOOK_FAILED);
+        shop.lead.pass(Duration.ofSeconds(1));
+        assertThat(shop.states()).contains("web@b:Serving");
+        assertThat(shop.lead.the("web", "a").hooks()).isNull();
+    }
+
+    @Test
+    void wavesBeginAfterTheMigration() {
+        ofSpec = "rollout: {waves: [1], soak: 1h},";
+        ofWorker = "spread: {clusters: 2},";
+        rollOut(1);
+        publish(wish(2));
+        assertThat(shop.lead.decision().copiesOf("worker"))
+                .extracting(Copy::generation)
+                .containsExactly(1L, 1L);
+        hooksEnd("a", ComponentReport.HOOKS_DONE);
+        assertThat(shop.lead.decision().copiesOf("worker"))
+                .extracting(Copy::generation)
+                .containsExactlyInAnyOrder(1L, 2L);
+    }
+
+    @Test
+    void aMoveThatHasBegunGoesBeforeTheMigration() {
+        rollOut(1);
+        shop.lead.sheet("web b=1 a=0.1", "worker a=1");
+        shop.publish(wish(2));
+        shop.lead.sheet("web b=1 a=0.1", "worker a=1");
+        assertThat(jobsIn("b")).isEmpty();
+        shop.lead.lasts("web", "b");
+        assertThat(stageIn("b")).isEqualTo(HookStage.PreUpgrade);
+    }
+
+    @Test
+    void aCorrectionReachesAVersionThatNeverStarted() {
+        publish(wish(1));
+        hooksEnd("a", ComponentReport.HOOKS_DONE);
+        publish(wish(2));
+        assertThat(stageIn("a")).isEqualTo(HookStage.PreUpgrade);
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, Integer.getInteger("qonnect.hookSeeds", 30));
+    }
+
+    /** Each generation is a version of its own here, so the generations whose migration has succeeded are the only ones that may be applied. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void noOrderOfEventsAppliesAVersionBeforeItsMigrationOrGetsStuck(int seed) {
+        Random random = new Random(seed);
+        mark = "helm.sh/hook: 'pre-install,pre-upgrade,post-upgrade'";
+        rollOut(1);
+        Set<Long> migrated = new HashSet<>(Set.of(1L));
+        boolean lost = false;
+        for (int step = 0; step < 40; step++) {
+            switch (random.nextInt(12)) {
+                case 0, 1 -> {
+                    hasWorker = random.nextInt(4) > 0;
+                    split = random.nextInt(4) > 0;
+                    publish(wish((int) generation + 1));
+                }
+                case 2 -> score(random.nextBoolean() ? "a=1 b=0.1" : "b=1 a=0.1");
+                case 3 -> shop.replaceLead();
+                case 4 -> {
+                    lost = !lost;
+                    if (lost) {
+                        shop.loseCluster("a");
+                    } else {
+                        shop.lead.heal("a");
+                    }
+                }
+                default -> {
+                    boolean silent = lost;
+                    obey(
+                            copy -> random.nextBoolean()
+                                    && !(silent && copy.cluster().equals("a")),
+                            random.nextInt(5) > 0,
+                            migrated);
+                }
+            }
+            assertThat(shop.lead.decision().copies())
+                    .allMatch(copy -> !copy.state().runs() || isHeld(copy) || migrated.contains(copy.generation()));
+        }
+        shop.lead.heal("a");
+        for (int round = 0; round < 20; round++) {
+            obey(copy -> true, true, migrated);
+        }
+        assertThat(shop.lead.decision().copies())
+                .hasSize(hasWorker && split ? 2 : 1)
+                .allMatch(copy ->
+                        copy.state() == CopyState.Serving && copy.generation() == generation && copy.hooks() == null);
+    }
+
+    private static boolean isHeld(Copy copy) {
+        return copy.hooks() != null && copy.hooks().stage().holdsVersion();
+    }
+
+    private void obey(Predicate<Copy> answers, boolean succeeds, Set<Long> migrated) {
+        for (Copy decided : shop.lead.decision().copies()) {
+            Copy copy = shop.lead.decision().copy(decided.component(), decided.cluster());
+            if (copy == null || !answers.test(copy)) {
+                continue;
+            }
+            if (!copy.state().runs() || copy.hooks() == null || copy.hooks().stage() == HookStage.Done) {
+                shop.lead.says(
+                        copy.component(),
+                        copy.cluster(),
+                        copy.state().runs() ? CopyCondition.Available : CopyCondition.Gone);
+            } else if (copy.component().equals("web")) {
+                if (succeeds) {
+                    migrated.add(copy.generation());
+                }
+                hooksEnd(copy.cluster(), succeeds ? ComponentReport.HOOKS_DONE : ComponentReport.HOOK_FAILED);
+            } else {
+                shop.lead.says(
+                        copy.component(),
+                        copy.cluster(),
+                        CopyCondition.Progressing,
+                        ComponentReport.HOOKS_DONE,
+                        "it waits");
+            }
+        }
+        shop.lead.pass(shop.lead.steadyFor().plusSeconds(1));
     }
 }

@@ -78,10 +78,11 @@ public final class CopyJobs {
                 : Optional.empty();
     }
 
-    /** Returns the name of a hook that has begun in a copy, or that is to run beside its serving pods. */
+    /** Returns the name of a hook that a copy was told to run. A copy that must leave may never get the version, so a stage that has not begun there holds nothing. */
     static Optional<String> dueHook(DecisionDraft draft, CopyDraft copy) {
         HookRun run = draft.hooks();
-        if (run == null) {
+        HookRun told = copy.before == null ? null : copy.before.hooks();
+        if (run == null || told == null || !told.jobId().equals(run.jobId())) {
             return Optional.empty();
         }
         ObservedCopy last = RecentState.lastReport(draft, copy.before);

@@ -39,6 +39,11 @@ final class ObjectAssigner {
      * @param replicated the components that run in a number of clusters, and so can have no hook
      */
     Map<String, String> assign(boolean split, String rest, Set<String> replicated) {
+        if (!split && componentByObject.isEmpty() && replicated.isEmpty()) {
+            // finding relations takes quadratic time, and one component needs none
+            objects.forEach(object -> put(object, rest));
+            return componentByObject;
+        }
         for (List<JsonNode> group : groups()) {
             group.stream()
                     .flatMap(member -> componentOf(member).stream())

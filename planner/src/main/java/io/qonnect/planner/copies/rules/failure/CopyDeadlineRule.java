@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.FailureCause;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
@@ -56,6 +57,7 @@ public final class CopyDeadlineRule {
             if (before != null
                     && !copy.changed()
                     && mayFallBack(draft, copy)
+                    && !onlyHookFails(draft, copy, before)
                     && !losesProvider(draft, copy)
                     && !hasOnlyAddress(draft, copy)) {
                 failureOf(draft, before).ifPresent(failure -> giveUp(draft, copy, failure));
@@ -251,6 +253,12 @@ public final class CopyDeadlineRule {
                         .filter(other -> other != copy && (other.is(CopyState.Serving) || other.is(CopyState.Draining)))
                         .allMatch(other ->
                                 RecentState.missingAddress(draft, copy, other).isPresent());
+    }
+
+    /** Whether a copy serves beside a failed hook. Undoing its move would only repeat the hook. */
+    private static boolean onlyHookFails(DecisionDraft draft, CopyDraft copy, Copy before) {
+        ObservedCopy seen = draft.input.seen(before);
+        return seen != null && ComponentReport.HOOK_FAILED.equals(seen.reason()) && draft.hasReadyPods(copy);
     }
 
     private static boolean losesProvider(DecisionDraft draft, CopyDraft consumer) {

@@ -49,12 +49,19 @@ public final class HookStageRule {
                 .filter(version -> (version.component().data() == null) == (newest.data() == null));
     }
 
-    /** Whether a slot runs its hooks now. After a failover, the old version starts first. */
+    /** Whether a slot runs its hooks now. In a move or a failover, the old version starts first. */
     private static boolean mayBegin(DecisionDraft draft, HookRun run, Slot slot) {
         CopyDraft copy = draft.targetCopy(slot);
-        return copy != null
-                && (copy.is(CopyState.Serving)
-                        || draft.input.newGeneration()
+        if (copy == null) {
+            return false;
+        }
+        if (copy.is(CopyState.Serving)
+                || copy.generation() == draft.input.wish().generation()) {
+            return true;
+        }
+        // a version that never became Available must not keep its correction waiting
+        return draft.othersOf(copy).noneMatch(other -> other.is(CopyState.Serving))
+                && (draft.input.newGeneration()
                         || draft.isFailing(copy)
                         || !Objects.equals(run.baseline(), copy.generation()));
     }
