@@ -157,7 +157,8 @@ final class SourceRenderer {
                             .find(
                                     key.namespace(),
                                     clusters(),
-                                    reported -> reported.overriddenBy(kubeVersion, apiVersions)));
+                                    reported -> reported.overriddenBy(kubeVersion, apiVersions)
+                                            .withClusterWideKinds()));
             context.bundle().add(hooks == HookPolicy.Ordered ? local.renderWithUpgradeHooks(key) : local.render(key));
         }
     }

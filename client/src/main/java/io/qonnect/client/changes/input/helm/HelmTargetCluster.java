@@ -118,6 +118,17 @@ public record HelmTargetCluster(HelmCapabilities common, HelmCapabilities widest
         return new HelmTargetCluster(override.apply(common), override.apply(widest), remarks);
     }
 
+    /** Returns this target with the cluster-wide kinds that every cluster serves. */
+    public HelmTargetCluster withClusterWideKinds() {
+        UnaryOperator<HelmCapabilities> widen = known -> new HelmCapabilities(
+                known.kubeVersion(),
+                Stream.concat(
+                                known.apiVersions().stream(),
+                                CLUSTER_WIDE.stream().map(kind -> kind.apiVersion() + "/" + kind.kind()))
+                        .collect(Collectors.toSet()));
+        return new HelmTargetCluster(widen.apply(common), widen.apply(widest), remarks);
+    }
+
     /** Whether a text is a version of Kubernetes, such as {@code 1.33} or {@code v1.33.4+k3s1}. */
     public static boolean isVersion(String text) {
         return VERSION.matcher(text).matches();
@@ -145,11 +156,11 @@ public record HelmTargetCluster(HelmCapabilities common, HelmCapabilities widest
     }
 
     /**
-     * Returns the kinds that charts ask for and that every cluster serves. Kinds of operators, such as Camel K, are
+     * Returns the kinds that QONNECT accepts and that every cluster serves. Kinds of operators, such as Camel K, are
      * left out because a cluster may lack them.
      */
     private static Set<String> accepted() {
-        return Stream.concat(AllowedKind.all().stream(), CLUSTER_WIDE.stream())
+        return AllowedKind.all().stream()
                 .filter(kind -> !kind.group().contains(".") || kind.group().endsWith(".k8s.io"))
                 .flatMap(kind -> Stream.of(kind.apiVersion(), kind.apiVersion() + "/" + kind.kind()))
                 .collect(Collectors.toSet());
