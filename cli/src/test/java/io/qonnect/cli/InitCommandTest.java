@@ -59,7 +59,7 @@ class InitCommandTest {
 
     @Test
     void overwritesNothingAndLeavesNothingAfterAFailure() {
-        run(ExitCode.REFUSED, "init", CHART, "--version", "9.9.9", "--out", file());
+        run(ExitCode.REFUSED, "init", CHART, "--chart-version", "9.9.9", "--out", file());
         run(ExitCode.OK, "init", CHART, "--out", file());
         assertThat(run(3, "init", CHART, "--split", "--out", file())).contains("exists");
         assertThat(file()).content().contains("split: false", "Proportional");
@@ -117,7 +117,7 @@ class InitCommandTest {
                     "guestbook",
                     "--repo",
                     "http://127.0.0.1:" + server.getAddress().getPort(),
-                    "--version",
+                    "--chart-version",
                     "1.0.0",
                     "--out",
                     file());

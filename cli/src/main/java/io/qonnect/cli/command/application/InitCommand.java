@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  qonnect init charts/shop --values prod.yaml --split",
-            "  qonnect init oci://registry.example.org/shop --version 1.2.0",
+            "  qonnect init oci://registry.example.org/shop --chart-version 1.2.0",
             "  qonnect init charts/shop --release shop -n shop --cluster edge-7"
         })
 public final class InitCommand extends BaseCommand {
@@ -64,7 +64,7 @@ public final class InitCommand extends BaseCommand {
     String repository;
 
     @Option(
-            names = "--version",
+            names = "--chart-version",
             paramLabel = "VERSION",
             description = "The exact version of the chart. Default for a release: the one that runs.")
     @Nullable
@@ -151,7 +151,7 @@ public final class InitCommand extends BaseCommand {
         Map<String, String> fields = new LinkedHashMap<>();
         if (input == null && chartVersion.isEmpty()) {
             throw RequestFailed.usage(SafeText.quoted(source)
-                    + " is no path here. For a chart in a repository or registry, add --version.");
+                    + " is no path here. For a chart in a repository or registry, add --chart-version.");
         }
         if (input == null) {
             fields.put("chart", source);
