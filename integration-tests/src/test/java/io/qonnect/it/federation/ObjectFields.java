@@ -38,7 +38,7 @@ final class ObjectFields {
                         .map(object -> ((ObjectNode) object)
                                 .put("apiVersion", kind.apiVersion())
                                 .put("kind", kind.kind()))
-                        .filter(object -> !Hooks.isJob(object)
+                        .filter(object -> !(Hooks.isJob(object) && Hooks.isOfHelm(object))
                                 && !object.at("/metadata/name")
                                         .asText()
                                         .matches("kube-root-ca\\.crt|sh\\.helm\\.release\\..*|qonnect-agent-for-.*"))
