@@ -3,11 +3,12 @@ package io.qonnect.it.federation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.admission.manifest.AllowedKind;
+import io.qonnect.client.changes.input.rendering.ManifestObjects;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.Hooks;
-import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -56,10 +57,9 @@ final class ObjectFields {
     /** Returns the fields of rendered manifests. */
     static Map<String, String> of(String manifests) {
         Map<String, String> fields = new TreeMap<>();
-        for (Object document : new org.yaml.snakeyaml.Yaml().loadAll(manifests)) {
-            JsonNode object = Json.mapper().valueToTree(document);
-            add(ObjectIds.of(object) + " ", object, fields);
-        }
+        Stream.of(manifests.split("(?m)^---$"))
+                .flatMap(document -> ManifestObjects.in(document.getBytes(StandardCharsets.UTF_8)))
+                .forEach(object -> add(ObjectIds.of(object) + " ", object, fields));
         return fields;
     }
 
