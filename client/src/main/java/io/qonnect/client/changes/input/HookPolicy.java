@@ -1,6 +1,6 @@
 package io.qonnect.client.changes.input;
 
-/** What to do with the hooks of installations and upgrades. The constants are written as users write them. */
+/** The policy for the hooks of installations and upgrades. Its constants are spelt as users write them. */
 public enum HookPolicy {
     /** Run the hooks in their stages. */
     Ordered,
