@@ -6,6 +6,8 @@ import io.qonnect.admission.manifest.AllowedKind;
 import io.qonnect.client.changes.input.SourceObjects;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.EntryObjectFinder;
 import io.qonnect.kb.application.manifest.ManifestKind;
@@ -15,7 +17,6 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -100,20 +101,23 @@ public record OperatorTasks(AppKey application, List<JsonNode> objects, List<Jso
     /**
      * Returns the tasks as YAML for {@code kubectl apply}. The agent gets the rights of Roles only in the application's namespace.
      *
-     * @param namespaceLabels further labels of that namespace, which the agent does not set once an operator has created it
+     * @param spec gives the labels of that namespace, which the agent does not set once an operator has created it; empty = the application is refused
      */
-    public String yaml(Map<String, String> namespaceLabels) {
+    public String yaml(Optional<ApplicationSpec> spec) {
         String role = AgentRbacManifests.NAME + "-for-" + application.namespace() + "." + application.name();
         List<JsonNode> all = new ArrayList<>(Stream.concat(objects.stream(), grant(role))
                 .map(this::inNamespace)
                 .toList());
         if (all.stream().anyMatch(object -> object.path("metadata").has("namespace"))) {
             ObjectNode namespace = object("v1", "Namespace", application.namespace());
-            ObjectNode labels = namespace
-                    .withObject("/metadata/labels")
-                    .put("qonnect.io/applications", "allowed")
-                    .put("pod-security.kubernetes.io/enforce", "baseline");
-            namespaceLabels.forEach(labels::put);
+            ObjectNode labels = namespace.withObject("/metadata/labels").put("qonnect.io/applications", "allowed");
+            List<ComponentSpec> components =
+                    spec.map(ApplicationSpec::components).orElse(List.of());
+            // the namespace of an adoption exists, and its level may be stricter, or be needed by other pods
+            if (components.stream().noneMatch(ComponentSpec::adopt)) {
+                labels.put("pod-security.kubernetes.io/enforce", "baseline");
+            }
+            components.forEach(component -> component.namespaceLabels().forEach(labels::put));
             all.add(0, namespace);
         }
         return all.stream()

@@ -188,7 +188,7 @@ public final class PublishInputOptions {
         if (!without.isEmpty()) {
             words.addAll(List.of("--without", SuggestedCommandFormatter.shellQuote(String.join(",", without))));
         }
-        if (withEdits && adopt) {
+        if (adopt) {
             words.add("--adopt");
         }
         return String.join(" ", words.subList(1, words.size()));
@@ -228,12 +228,9 @@ public final class PublishInputOptions {
         return operatorTasks(read)
                 .orElseThrow(() -> refusal(read.problems(), console))
                 .yaml(read.value()
-                        .map(prepared -> prepared.application()
-                                .spec()
-                                .components()
-                                .get(0)
-                                .namespaceLabels())
-                        .orElse(Map.of()));
+                        .map(prepared -> (adopt ? prepared.adopting() : prepared)
+                                .application()
+                                .spec()));
     }
 
     private Optional<OperatorTasks> operatorTasks(ReadResult<PreparedApplication> read) {

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Puts rendered objects into an application's document. Both {@code spec.source} and the options of {@code publish} end here.
@@ -76,8 +77,6 @@ record ApplicationAssembler(AppKey key, List<String> without, HookPolicy hooks, 
                 && spec.field("hooks").isEmpty()
                 && objects.stream().map(LocatedValue::value).anyMatch(Hooks::isJob)) {
             spec = spec.with("hooks", spec.withValue(TextNode.valueOf(HookFilter.ORDERED)));
-            remarks.addAll(
-                    HookRemarks.of(objects.stream().map(LocatedValue::value).toList()));
         }
         ValueChecks checks = new ValueChecks(new ProblemCollector());
         LocatedValue whole =
@@ -89,7 +88,17 @@ record ApplicationAssembler(AppKey key, List<String> without, HookPolicy hooks, 
                         located,
                         bundle.sizes,
                         remarks)
-                .then(prepared -> ReadResult.ok(listingGeneratedValues(prepared, bundle.generated)));
+                .then(prepared -> ReadResult.ok(listingGeneratedValues(withHookRemarks(prepared), bundle.generated)));
+    }
+
+    private static PreparedApplication withHookRemarks(PreparedApplication prepared) {
+        return new PreparedApplication(
+                prepared.application(),
+                prepared.document(),
+                Stream.concat(
+                                prepared.remarks().stream(),
+                                HookRemarks.of(prepared.application().spec()).stream())
+                        .toList());
     }
 
     /** Makes ordinary objects of Argo CD's hooks if there are hooks of Helm. Such a chart marks its objects for either tool, and neither tool runs both sets. */

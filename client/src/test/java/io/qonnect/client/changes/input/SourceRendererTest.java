@@ -6,6 +6,7 @@ import io.qonnect.admission.application.ApplicationReader;
 import io.qonnect.client.changes.input.ApplicationFileReader.PreparedApplication;
 import io.qonnect.client.changes.input.rendering.ManifestObjects;
 import io.qonnect.client.rights.OperatorTasks;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
@@ -16,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,12 +200,68 @@ class SourceRendererTest {
         OperatorTasks tasks = OperatorTasks.of(objects);
         assertThat(objects.kindsToExclude()).containsExactly("ClusterRole");
         assertThat(tasks.describe().orElseThrow()).endsWith("apply ClusterRole setup; and let the agent patch pods.");
-        assertThat(ManifestObjects.in(tasks.yaml(Map.of()).getBytes(StandardCharsets.UTF_8))
+        assertThat(ManifestObjects.in(tasks.yaml(Optional.empty()).getBytes(StandardCharsets.UTF_8))
                         .map(ObjectIds::of))
                 .containsExactly(
                         "Namespace/shop",
                         "ClusterRole/setup",
                         "Role/qonnect-agent-for-shop.shop",
                         "RoleBinding/qonnect-agent-for-shop.shop");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pre-upgrade, true", "post-upgrade, false"})
+    void namesHooksOfOneStageThatKeepNoOrder(String stage, boolean named) throws IOException {
+        List<String> remarks = read(
+                        "source: {manifests: ., split: true}, components: [{name: web, select: Job/migrate}]",
+                        job("backup", "helm.sh/hook: pre-upgrade", "tar", MOUNT),
+                        job("migrate", "helm.sh/hook: " + stage, "web", ""))
+                .orElseThrow()
+                .remarks();
+        assertThat(remarks)
+                .filteredOn(remark -> remark.contains("do not wait for each other"))
+                .hasSize(named ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, post-install, 1", "true, pre-install, 1", "true, pre-upgrade, 0", "false, post-install, 0"})
+    void namesTheHooksThatAnAdoptionSkips(boolean adopt, String stage, int remarks) throws IOException {
+        assertThat(read("source: {manifests: .}, adopt: " + adopt, job("seed", "helm.sh/hook: " + stage, "web", ""))
+                        .orElseThrow()
+                        .remarks())
+                .filteredOn(remark -> remark.contains("Remove adopt"))
+                .hasSize(remarks);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "args: [job, migrate]",
+                "command: [sh, -c, 'kubectl wait job/migrate']",
+                "env: [{name: DEPENDENCY_JOBS, value: 'seed,migrate'}]",
+                "args: [job, $(NAME)], env: [{name: NAME, value: migrate}]"
+            })
+    void findsPodsThatWaitForAHook(String wait) throws IOException {
+        assertThat(read(
+                                "source: {manifests: .}",
+                                job("migrate", "helm.sh/hook: post-install", "web", ""),
+                                deployment("api", "api", "initContainers: [{name: wait, image: wait, " + wait + "}],"))
+                        .orElseThrow()
+                        .remarks())
+                .anyMatch(remark -> remark.contains("runs again in each move"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anAdoptedNamespaceKeepsItsPodSecurity(boolean adopt) throws IOException {
+        Application application = read(
+                        "source: {manifests: .}, adopt: " + adopt,
+                        rbac("Role", "rules: [{apiGroups: [''], resources: [pods], verbs: [patch]}]"))
+                .orElseThrow()
+                .application();
+        assertThat(OperatorTasks.of(application)
+                        .yaml(Optional.of(application.spec()))
+                        .contains("pod-security"))
+                .isNotEqualTo(adopt);
     }
 }

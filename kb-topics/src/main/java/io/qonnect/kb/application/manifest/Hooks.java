@@ -39,18 +39,21 @@ public final class Hooks {
                                         DELETED_ON_SUCCESS.contains(mark.value().toLowerCase(Locale.ROOT))));
     }
 
-    /** Whether the pods of a workload wait for the Job of a hook: an init container has the Job's name among its arguments. */
+    /** Whether the pods of a workload wait for the Job of a hook: an init container has the Job's name among its arguments or variables. */
     public static boolean isAwaitedBy(JsonNode job, JsonNode workload) {
         return isJob(job)
                 && !isHook(workload)
                 && ManifestKind.podTemplate(workload)
                         .at("/spec/initContainers")
                         .valueStream()
-                        .map(container -> container.path("command") + " " + container.path("args"))
+                        .map(container ->
+                                container.path("command") + " " + container.path("args") + " " + container.path("env"))
                         .map(line -> List.of(line.split("[^-\\w]+", -1)))
-                        .anyMatch(
-                                words -> words.contains(job.at("/metadata/name").asText())
-                                        && words.stream().anyMatch(word -> word.startsWith("job")));
+                        .anyMatch(words ->
+                                words.contains(job.at("/metadata/name").asText())
+                                        && words.stream()
+                                                .anyMatch(word -> word.toLowerCase(Locale.ROOT)
+                                                        .matches("(.*_)?job.*")));
     }
 
     static int weight(JsonNode hook) {

@@ -44,7 +44,8 @@ final class ObjectAssigner {
             objects.forEach(object -> put(object, rest));
             return componentByObject;
         }
-        for (List<JsonNode> group : groups()) {
+        List<List<JsonNode>> groups = groups();
+        for (List<JsonNode> group : groups) {
             group.stream()
                     .flatMap(member -> componentOf(member).stream())
                     .findFirst()
@@ -54,7 +55,7 @@ final class ObjectAssigner {
                             .map(first -> split ? componentName(ObjectRelations.name(first)) : rest))
                     .ifPresent(component -> group.forEach(member -> put(member, component)));
         }
-        assignHooks(rest, replicated);
+        assignHooks(groups, rest, replicated);
         follow();
         for (JsonNode object : unassigned()) {
             if (componentOf(object).isEmpty()) {
@@ -91,7 +92,7 @@ final class ObjectAssigner {
     }
 
     /** Puts the hooks into one component, because only hooks of one component keep their order within a stage. */
-    private void assignHooks(String rest, Set<String> replicated) {
+    private void assignHooks(List<List<JsonNode>> groups, String rest, Set<String> replicated) {
         List<JsonNode> hooks = objects.stream().filter(isHook).toList();
         if (!hooks.isEmpty()) {
             String component = hooks.stream()
@@ -99,7 +100,7 @@ final class ObjectAssigner {
                     .findFirst()
                     .or(() -> mostAlike(hooks.get(0), replicated))
                     .orElse(replicated.contains(rest) ? "hooks" : rest);
-            for (List<JsonNode> group : groups()) {
+            for (List<JsonNode> group : groups) {
                 if (group.stream().anyMatch(isHook)) {
                     group.forEach(member -> put(member, component));
                 }
