@@ -41,6 +41,11 @@ public final class KafkaClientConfigReader {
 
     private static final List<String> FAMILIES = List.of("security.", "ssl.", "sasl.");
     private static final Set<String> SINGLE = Set.of("client.dns.lookup", "connections.max.idle.ms");
+    /** The settings that files of hosted Kafkas have for other programs. They are skipped, so that such a file works as it was downloaded. */
+    private static final Pattern SKIPPED = Pattern.compile(
+            "bootstrap\\.servers|acks|(client|group)\\.id|auto\\.offset\\.reset|(session|request|default\\.api)\\.timeout\\.ms|retry\\.backoff\\.ms"
+                    + "|(key|value)\\.(de)?serializer|(schema\\.registry|basic\\.auth)\\..+");
+
     private static final String ALLOWED =
             "security.*, ssl.*, sasl.*, config.providers, client.dns.lookup and connections.max.idle.ms";
 
@@ -84,6 +89,7 @@ public final class KafkaClientConfigReader {
         Map<String, String> settings = new TreeMap<>();
         written.stringPropertyNames()
                 .forEach(name -> settings.put(name, written.getProperty(name).strip()));
+        settings.keySet().removeIf(SKIPPED.asMatchPredicate());
         List<String> found = new ArrayList<>();
         Map<String, String> resolved = ConfigVariableResolver.resolve(settings, found);
         if (found.isEmpty()) {

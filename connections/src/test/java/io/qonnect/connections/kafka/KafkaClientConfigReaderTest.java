@@ -48,15 +48,15 @@ class KafkaClientConfigReaderTest {
     @Test
     void refusesForeignSettingsWithAllProblems() throws IOException {
         read(
-                "bootstrap.servers=kafka:9092",
-                "acks=1",
+                "linger.ms=5",
+                "enable.idempotence=false",
                 "security.protocol=SASL_TLS",
                 "sasl.mechnism=PLAIN",
                 "ssl.truststore.location=/no/such/file");
 
         assertThat(problems)
                 .containsExactly(
-                        "/client.properties: acks and bootstrap.servers must not be set here. Allowed are security.*,"
+                        "/client.properties: enable.idempotence and linger.ms must not be set here. Allowed are security.*,"
                                 + " ssl.*, sasl.*, config.providers, client.dns.lookup and connections.max.idle.ms;"
                                 + " QONNECT sets the rest, and is told elsewhere where the brokers are.",
                         "/client.properties: sasl.mechnism is no setting of Kafka's clients. Write \"sasl.mechanism\""
@@ -184,5 +184,18 @@ class KafkaClientConfigReaderTest {
                                 + " commas.",
                         "QONNECT_KAFKA_CONFIG is \"/no/such/file\"; it must be a file of Kafka client settings that"
                                 + " can be read.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "bootstrap.servers=kafka.example.org:9092\nacks=all\nsession.timeout.ms=45000",
+                "acks=0\nclient.id=mine\ngroup.id=mine",
+                "schema.registry.url=https://{{ SR_ENDPOINT }}\nbasic.auth.user.info=${env:UNSET}",
+                "key.serializer=a.B\nvalue.deserializer=a.B"
+            })
+    void skipsWhatADownloadedFileHasForOtherClients(String lines) throws IOException {
+        assertThat(read("security.protocol=SSL", lines)).containsOnlyKeys("security.protocol");
+        assertThat(problems).isEmpty();
     }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the actual configuration of topics and brokers with the definitions in {@link Topics}. */
+/** Compares the actual configuration of topics and brokers with the definitions in {@link Topics}. A setting that a hosted Kafka hides is unknown, and no finding. */
 public final class TopicCheck {
     /** The setting of a finding that says that the user lacks the optional permission to read a broker's settings. */
     public static final String BROKER_PERMISSION = "DescribeConfigs on the cluster";
@@ -73,12 +73,12 @@ public final class TopicCheck {
     private static List<TopicFinding> settings(TopicSpec spec, Map<String, String> config, int replication) {
         String where = "topic " + spec.name();
         List<TopicFinding> findings = new ArrayList<>();
-        String insync = config.getOrDefault("min.insync.replicas", "1");
+        String insync = config.getOrDefault("min.insync.replicas", "");
         if (replication > 2 && insync.equals("1")) {
             findings.add(new TopicFinding(Severity.Problem, where, "min.insync.replicas", insync, "2"));
         }
         spec.config().forEach((setting, wanted) -> {
-            String found = config.getOrDefault(setting, "not set");
+            String found = config.getOrDefault(setting, wanted);
             if (!found.equals(wanted)) {
                 Severity severity = COMPACTION.contains(setting) ? Severity.Warning : Severity.Problem;
                 findings.add(new TopicFinding(severity, where, setting, found, wanted));
@@ -89,7 +89,7 @@ public final class TopicCheck {
 
     /** Returns the wrong settings of a broker. */
     public static List<TopicFinding> broker(String id, Map<String, String> config) {
-        String auto = config.getOrDefault("auto.create.topics.enable", "true");
+        String auto = config.getOrDefault("auto.create.topics.enable", "false");
         return auto.equals("false")
                 ? List.of()
                 : List.of(new TopicFinding(Severity.Problem, BROKER + id, "auto.create.topics.enable", auto, "false"));

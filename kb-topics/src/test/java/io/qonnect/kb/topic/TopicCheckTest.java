@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicCheckTest {
     @Test
@@ -46,6 +48,7 @@ class TopicCheckTest {
     void namesSettingWithActualAndRequiredValue() {
         Map<String, String> config = config("cleanup.policy", "delete");
         config.put("max.message.bytes", "1048588");
+        config.put("min.insync.replicas", "1");
         config.put("unclean.leader.election.enable", "true");
         List<TopicFinding> findings = TopicCheck.topic(spec, new ObservedTopic(6, 3, config), 3);
         assertThat(findings)
@@ -111,7 +114,9 @@ class TopicCheckTest {
     void refusesBrokersThatCreateTopicsByThemselves() {
         assertThat(TopicCheck.broker("1", Map.of("auto.create.topics.enable", "false")))
                 .isEmpty();
-        assertThat(TopicCheck.broker("1", Map.of()).get(0).sentence())
+        assertThat(TopicCheck.broker("1", Map.of("auto.create.topics.enable", "true"))
+                        .get(0)
+                        .sentence())
                 .isEqualTo("broker 1: auto.create.topics.enable is true; it must be false.");
     }
 
@@ -119,5 +124,17 @@ class TopicCheckTest {
         Map<String, String> config = new HashMap<>(spec.config());
         config.put(setting, value);
         return config;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"min.insync.replicas", "unclean.leader.election.enable", "max.message.bytes", "cleanup.policy"})
+    void aHiddenSettingIsNoFinding(String hidden) {
+        TopicSpec spec = Topics.ofCluster("edge").get(0);
+        Map<String, String> shown = new HashMap<>(spec.config());
+        shown.put("min.insync.replicas", "2");
+        shown.remove(hidden);
+        assertThat(TopicCheck.topic(spec, new ObservedTopic(1, 3, shown), 3)).isEmpty();
+        assertThat(TopicCheck.broker("1", Map.of())).isEmpty();
     }
 }

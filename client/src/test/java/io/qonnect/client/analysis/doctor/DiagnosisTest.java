@@ -100,7 +100,7 @@ class DiagnosisTest {
 
     @Test
     void advisesRestartForBrokerSettings() {
-        TopicCheck.broker("1", Map.of()).forEach(fixture::topicIs);
+        TopicCheck.broker("1", Map.of("auto.create.topics.enable", "true")).forEach(fixture::topicIs);
         assertThat(advice())
                 .containsExactly("Set it in the configuration of the brokers, and restart them one after the other.");
     }
