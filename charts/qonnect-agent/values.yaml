@@ -86,6 +86,10 @@ rbac:
   # Custom resources that applications may have, as `kubectl get crd` names them, such as externalsecrets.external-secrets.io.
   customResources: []
 
+serviceAccounts:
+  # Annotations by component (agent, watchdog), such as {agent: {eks.amazonaws.com/role-arn: ARN}}.
+  annotations: {}
+
 kamelets:
   # Installs QONNECT's Kamelets into this namespace. Name that of Camel K's operator, so that every application can use them.
   namespace: ""
@@ -118,6 +122,7 @@ podSecurityContext:
   runAsNonRoot: true
   seccompProfile: {type: RuntimeDefault}
 podAnnotations: {}
+podLabels: {}
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []

@@ -185,12 +185,19 @@ networkPolicy:
   # Who may reach the gateway, such as the ingress controller. Empty: everybody.
   gatewayFrom: []
 
+serviceAccounts:
+  # Annotations by component (lead, streams, signals, gateway, keys), such as {lead: {eks.amazonaws.com/role-arn: ARN}}.
+  annotations: {}
+  # Gives each component an account of its own, RELEASE-COMPONENT, also without annotations.
+  create: false
+
 # Settings for the pods of leads, Streams, signals and gateways.
 podSecurityContext:
   runAsNonRoot: true
   fsGroup: 10001
   seccompProfile: {type: RuntimeDefault}
 podAnnotations: {}
+podLabels: {}
 priorityClassName: ""
 nodeSelector: {}
 tolerations: []

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: qonnect
-description: A whole QONNECT federation in one cluster, with Kafka and etcd, for trying it
+description: The first cluster of a QONNECT federation, with Kafka and etcd
 type: application
 # All versions equal that of pom.xml.
 version: 0.2.0-SNAPSHOT

@@ -36,32 +36,68 @@ join:
   tier: cloud
 
 kafka:
-  # One broker without encryption or passwords, which other clusters cannot reach.
+  # One broker. Without kafka.external it has no encryption or passwords, and other clusters cannot reach it.
   enabled: true
   # Leaves the broker to Strimzi 0.49 or later, whose operator must watch this namespace.
   strimzi: false
   # Apache Kafka's own image; not used with Strimzi.
   image: docker.io/apache/kafka:4.3.1
-  # Size of its volume, of the default storage class. Empty: no volume, and the data ends with the pod.
+  # Size of its volume. Empty: no volume, and the data ends with the pod.
   storage: 8Gi
+  # The class of that volume. Empty: the default one. It cannot be changed afterwards.
+  storageClass: ""
+  nodeSelector: {}
+  tolerations: []
+  podLabels: {}
+  # A service account that exists. Empty: default.
+  serviceAccountName: ""
   # Its heap takes 512 MiB.
   resources: {requests: {cpu: 200m, memory: 768Mi}, limits: {memory: 1Gi}}
+  # Opens the broker to other clusters, and demands TLS and a password of every pod. `qonnect install` makes the Secrets and users for this.
+  external:
+    # The host name or IP address at which other clusters reach the broker. Empty: the broker stays closed.
+    host: ""
+    # The port at that address.
+    port: 9095
+    # LoadBalancer or NodePort.
+    type: LoadBalancer
+    # 0: Kubernetes chooses the node port.
+    nodePort: 0
+    # The addresses that may connect to the load balancer, such as 203.0.113.0/24. Empty: anybody.
+    sourceRanges: []
+    # Annotations of the Service, such as the one that makes a load balancer internal.
+    annotations: {}
+    # Its loadBalancerClass.
+    class: ""
+    # A change restarts the broker, which then reads its Secrets again.
+    checksum: ""
 
 etcd:
   # One member without encryption or passwords.
   enabled: true
   # The Kubernetes project's image.
   image: registry.k8s.io/etcd:3.6.4-0
-  # Size of its volume, of the default storage class. Empty: no volume, and the data ends with the pod.
+  # Size of its volume. Empty: no volume, and the data ends with the pod.
   storage: 1Gi
+  # The class of that volume. Empty: the default one. It cannot be changed afterwards.
+  storageClass: ""
+  nodeSelector: {}
+  tolerations: []
+  podLabels: {}
+  # A service account that exists. Empty: default.
+  serviceAccountName: ""
   # It holds one lease and two keys.
   resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 256Mi}}
 
 # For Kafka, etcd and the Job that joins. Empty: the restricted standard, as user and group 1000, or on OpenShift as those of the namespace.
 podSecurityContext: {}
 
+console:
+  # The service account with which `qonnect console` signs in. It may change everything. Needs control.gateway.login=kubernetes.
+  enabled: false
+
 networkPolicy:
-  # Only pods of this release reach Kafka and etcd. Whoever reaches Kafka can run pods in every member cluster.
+  # Only pods of this release reach etcd and the inner port of Kafka. Without kafka.external, whoever reaches Kafka can run pods in every member cluster.
   enabled: true
 
 strimzi:

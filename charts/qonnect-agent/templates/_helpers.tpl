@@ -6,6 +6,11 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 
+{{/* The labels of a pod. Those by which the chart selects pods cannot be replaced. */}}
+{{- define "qonnect-agent.podLabels" -}}
+{{ merge (include "qonnect-agent.labels" . | fromYaml) (omit (.Values.podLabels | default dict) "app.kubernetes.io/component") | toYaml }}
+{{- end }}
+
 {{/* Everything that is missing, at once. What is there and wrong, values.schema.json refuses. */}}
 {{- define "qonnect-agent.check" -}}
 {{- $missing := list }}

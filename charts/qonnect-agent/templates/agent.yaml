@@ -18,7 +18,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect-agent.labels" . | nindent 8 }}
+        {{- include "qonnect-agent.podLabels" . | nindent 8 }}
         app.kubernetes.io/component: agent
       {{- $annotations := .Values.podAnnotations | default dict }}
       {{- with .Values.invite }}

@@ -5,6 +5,9 @@
 {{- $object := fromYaml . }}
 {{- $wanted := or $.Values.watchdog.enabled (ne $object.metadata.name "qonnect-watchdog") }}
 {{- if and $wanted (not (has $object.kind (list "Namespace" "Secret"))) }}
+{{- with and (eq $object.kind "ServiceAccount") (get (($.Values.serviceAccounts).annotations | default dict) (trimPrefix "qonnect-" $object.metadata.name)) }}
+{{- $_ := set $object.metadata "annotations" . }}
+{{- end }}
 ---
 {{ merge $object (dict "metadata" (dict "labels" (include "qonnect-agent.labels" $ | fromYaml))) | toYaml }}
 {{- end }}

@@ -15,7 +15,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect-agent.labels" . | nindent 8 }}
+        {{- include "qonnect-agent.podLabels" . | nindent 8 }}
         app.kubernetes.io/component: watchdog
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}

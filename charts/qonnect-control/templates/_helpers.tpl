@@ -6,6 +6,11 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 
+{{/* The labels of a pod. Those by which the chart selects pods cannot be replaced. */}}
+{{- define "qonnect-control.podLabels" -}}
+{{ merge (include "qonnect-control.labels" . | fromYaml) (omit (.Values.podLabels | default dict) "app.kubernetes.io/component") | toYaml }}
+{{- end }}
+
 {{/* Reports all missing values at once. values.schema.json rejects wrong ones. */}}
 {{- define "qonnect-control.check" -}}
 {{- $missing := list }}
@@ -28,9 +33,21 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 {{- end }}
 
+{{/* The name of a component's service account; empty = it uses the default one. Takes the root and the component. */}}
+{{- define "qonnect-control.account" -}}
+{{- $values := .root.Values }}
+{{- $needed := dict "keys" true "gateway" (or ($values.hub).enabled (eq (($values.gateway).login | default "") "kubernetes")) }}
+{{- if or (get $needed .component) ($values.serviceAccounts).create (get (($values.serviceAccounts).annotations | default dict) .component) }}
+{{- .root.Release.Name }}-{{ .component }}
+{{- end }}
+{{- end }}
+
 {{/* Pod settings shared by all processes. Takes the root and the component. */}}
 {{- define "qonnect-control.pod" -}}
 {{- $selector := dict "app.kubernetes.io/component" .component "app.kubernetes.io/instance" .root.Release.Name }}
+{{- with include "qonnect-control.account" . }}
+serviceAccountName: {{ . }}
+{{- end }}
 {{- with .root.Values }}
 # only a gateway and the Job that makes keys talk to Kubernetes, with a token that they mount themselves
 automountServiceAccountToken: false

@@ -1,13 +1,6 @@
 {{- $values := include "qonnect-control.gateway" . | fromYaml }}
 {{- $reviews := eq ($values.login | default "") "kubernetes" }}
-{{- if or $reviews (.Values.hub).enabled }}
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  {{- include "qonnect-control.metadata" (dict "root" . "component" "gateway") | nindent 2 }}
-automountServiceAccountToken: false
 {{- if and $reviews (dig "createRoles" true $values.kubernetes) }}
----
 # For its login, the gateway may create TokenReviews and SubjectAccessReviews.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -35,6 +28,5 @@ rules:
   {{- range $resource, $list := $verbs }}
   - {apiGroups: [qonnect.io], resources: [{{ $resource }}], verbs: {{ $list }}}
   {{- end }}
-{{- end }}
 {{- end }}
 {{- end }}

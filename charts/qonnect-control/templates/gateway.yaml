@@ -38,15 +38,12 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect-control.labels" . | nindent 8 }}
+        {{- include "qonnect-control.podLabels" . | nindent 8 }}
         app.kubernetes.io/component: gateway
       # the checksum restarts the pods when the grants change
       annotations: {{- merge (dict "qonnect.io/grants-checksum" (sha256sum $grants)) (.Values.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
       {{- include "qonnect-control.pod" $gateway | nindent 6 }}
-      {{- if or $hub (not $oidc) }}
-      serviceAccountName: {{ $name }}
-      {{- end }}
       containers:
         - name: gateway
           command: [qonnect-gateway]

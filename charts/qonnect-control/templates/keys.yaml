@@ -13,14 +13,13 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect-control.labels" . | nindent 8 }}
+        {{- include "qonnect-control.podLabels" . | nindent 8 }}
         app.kubernetes.io/component: keys
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
       {{- omit (include "qonnect-control.pod" (dict "root" . "component" "keys") | fromYaml) "topologySpreadConstraints" "affinity" | toYaml | nindent 6 }}
-      serviceAccountName: {{ .Release.Name }}-keys
       restartPolicy: Never
       containers:
         - name: keys
@@ -55,11 +54,6 @@ spec:
 {{- end }}
 {{- if and (.Values.sealing).enabled (not .Values.sealing.undo) (not .Values.sealing.keySecret) }}
 {{- $metadata := include "qonnect-control.metadata" (dict "root" . "component" "keys") | fromYaml }}
-apiVersion: v1
-kind: ServiceAccount
-metadata: {{- toYaml $metadata | nindent 2 }}
-automountServiceAccountToken: false
----
 # The Job can neither change nor delete keys. Kubernetes cannot limit the right to create to one name.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

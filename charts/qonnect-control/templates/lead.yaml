@@ -11,7 +11,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect-control.labels" . | nindent 8 }}
+        {{- include "qonnect-control.podLabels" . | nindent 8 }}
         app.kubernetes.io/component: lead
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}

@@ -26,7 +26,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "qonnect-control.labels" . | nindent 8 }}
+        {{- include "qonnect-control.podLabels" . | nindent 8 }}
         app.kubernetes.io/component: signals
       # the checksum restarts the pod when the sources change
       annotations: {{- merge (dict "qonnect.io/sources-checksum" (sha256sum $file)) (.Values.podAnnotations | default dict) | toYaml | nindent 8 }}

@@ -31,20 +31,32 @@ imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
+{{/* Where and as whom a pod runs. Takes the values of its server. */}}
+{{- define "qonnect.placement" -}}
+{{- range $field, $value := pick . "nodeSelector" "tolerations" "serviceAccountName" }}
+{{- with $value }}
+{{ $field }}: {{ toJson . }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{- define "qonnect.container" -}}
 securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
 {{- end }}
 
-{{/* The volume "data" of a StatefulSet. Takes its size. */}}
+{{/* The volume "data" of a StatefulSet. Takes the server's values. */}}
 {{- define "qonnect.claim" -}}
 volumeClaimTemplates:
   - metadata: {name: data}
     spec:
       accessModes: [ReadWriteOnce]
-      resources: {requests: {storage: {{ . }}}}
+      {{- with .storageClass }}
+      storageClassName: {{ . | quote }}
+      {{- end }}
+      resources: {requests: {storage: {{ .storage }}}}
 {{- end }}
 
-{{/* A Service and a NetworkPolicy for a server. Takes the root, the component, the Service's name and the port. */}}
+{{/* A Service and a NetworkPolicy for a server. Takes the root, the component, the Service's name, the port, and a port that is open to all. */}}
 {{- define "qonnect.access" -}}
 apiVersion: v1
 kind: Service
@@ -69,5 +81,8 @@ spec:
     - from:
         - podSelector: {matchLabels: {app.kubernetes.io/instance: {{ .root.Release.Name | quote }}}}
       ports: [{port: {{ .port }}}]
+    {{- with .openPort }}
+    - ports: [{port: {{ . }}}]
+    {{- end }}
 {{- end }}
 {{- end }}

@@ -11,9 +11,10 @@ spec:
     matchLabels: {{- include "qonnect.selector" $etcd | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "qonnect.labels" $etcd | nindent 8 }}
+      labels: {{- merge (include "qonnect.labels" $etcd | fromYaml) (.Values.etcd.podLabels | default dict) | toYaml | nindent 8 }}
     spec:
       {{- include "qonnect.pod" . | nindent 6 }}
+      {{- include "qonnect.placement" .Values.etcd | indent 6 }}
       containers:
         - name: etcd
           image: {{ .Values.etcd.image | quote }}
@@ -38,7 +39,7 @@ spec:
       volumes:
         - {name: data, emptyDir: {}}
       {{- end }}
-  {{- with .Values.etcd.storage }}
-  {{- include "qonnect.claim" . | nindent 2 }}
+  {{- if .Values.etcd.storage }}
+  {{- include "qonnect.claim" .Values.etcd | nindent 2 }}
   {{- end }}
 {{- end }}

@@ -6,9 +6,10 @@ spec:
   backoffLimit: 8
   template:
     metadata:
-      labels: {{- include "qonnect.labels" $join | nindent 8 }}
+      labels: {{- merge (include "qonnect.labels" $join | fromYaml) (.Values.control.podLabels | default dict) | toYaml | nindent 8 }}
     spec:
       {{- include "qonnect.pod" . | nindent 6 }}
+      {{- include "qonnect.placement" .Values.control | indent 6 }}
       restartPolicy: OnFailure
       containers:
         - name: join

@@ -7,7 +7,7 @@ metadata:
 spec:
   replicas: 1
   roles: [controller, broker]
-  storage: {{ if .Values.kafka.storage }}{type: persistent-claim, size: {{ .Values.kafka.storage }}}{{ else }}{type: ephemeral}{{ end }}
+  storage: {{ if .Values.kafka.storage }}{type: persistent-claim, size: {{ .Values.kafka.storage }}{{ with .Values.kafka.storageClass }}, class: {{ quote . }}{{ end }}}{{ else }}{type: ephemeral}{{ end }}
   resources: {{- toYaml .Values.kafka.resources | nindent 4 }}
   jvmOptions: {-Xmx: 512m}
 ---

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.client.rights.AgentRbacManifests;
+import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
 import io.qonnect.kb.topic.Topics;
 import java.io.File;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -253,5 +255,50 @@ class UmbrellaTest {
                 .filter(object -> object.path("kind").asText().equals("Job"))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void takesWhatPlatformsAskOfPods() {
+        Map<String, String> values = new HashMap<>(Map.of(
+                "control.serviceAccounts.create",
+                "true",
+                "control.serviceAccounts.annotations.lead.role",
+                "a",
+                "agent.serviceAccounts.annotations.agent.role",
+                "b",
+                "join.enabled",
+                "false",
+                "control.sealing.enabled",
+                "true"));
+        Stream.of("kafka", "etcd", "control", "agent")
+                .forEach(part -> values.putAll(
+                        Map.of(part + ".podLabels.team", "platform", part + ".nodeSelector.pool", "system")));
+        Stream.of("kafka", "etcd")
+                .forEach(part ->
+                        values.putAll(Map.of(part + ".storageClass", "gp3", part + ".serviceAccountName", part)));
+        JsonNode all = Json.mapper().valueToTree(render(values));
+        assertThat(all.findValues("template"))
+                .hasSize(6)
+                .allMatch(pod -> pod.at("/metadata/labels").has("team")
+                        && pod.at("/spec/nodeSelector").has("pool"));
+        assertThat(all.findValuesAsText("serviceAccountName")).hasSize(6).doesNotHaveDuplicates();
+        assertThat(all.findValuesAsText("storageClassName")).containsExactly("gp3", "gp3");
+        assertThat(all.findValuesAsText("role")).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void anOpenBrokerHasPlainListenersOnlyOnLoopback() {
+        String settings = only(
+                        "ConfigMap", Map.of("kafka.external.host", "2001:db8::7", "control.kafka.secret", "control"))
+                .at("/data/server.properties")
+                .asText();
+        assertThat(Pattern.compile("(\\w+):PLAINTEXT")
+                        .matcher(settings)
+                        .results()
+                        .map(plain -> plain.group(1)))
+                .isNotEmpty()
+                .allSatisfy(name ->
+                        assertThat(settings).contains(name + "://127.0.0.1:").doesNotContain(name + "://:"));
+        assertThat(settings).contains("EXTERNAL://[2001:db8::7]:9095");
     }
 }
