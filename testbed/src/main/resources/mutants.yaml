@@ -508,7 +508,7 @@
   foundBy: Secrets
   seed: 1
   patches:
-    - source: io/qonnect/streams/assess/ClusterProfileAssembler.java
+    - source: io/qonnect/qos/profile/ClusterProfileAssembler.java
       find: 'registration == null || !registration.labels().containsKey(key)'
       put: 'registration == null'
 

@@ -22,6 +22,7 @@
     loadBalancer: {annotations: {example.org/internal: "true"}, class: example.org/lb, sourceRanges: [10.0.0.0/8]}
     distances: {oslo: 30 ms}
   elastic: {maxCpu: 64, maxMemory: 256Gi, nodeCpu: 8, nodeMemory: 32Gi}
+  prices: {m5.xlarge: 0.2 EUR/h, m5.xlarge/spot: 0.07 USD/h}
   pools:
     gpu: {maxNodes: 4, size: {cpu: "8", memory: 60Gi}, labels: {team: ml}, taints: [{key: ml, value: only, effect: NoSchedule}]}
     arm: {maxNodes: 9, size: {cpu: "2", memory: 4Gi}, taints: [{key: arm, effect: NoExecute}]}

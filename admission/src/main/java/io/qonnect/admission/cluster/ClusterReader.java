@@ -48,6 +48,7 @@ public final class ClusterReader {
             "forced",
             "elastic",
             "pools",
+            "prices",
             "connectivity",
             "revoked",
             "secrets");
@@ -116,6 +117,8 @@ public final class ClusterReader {
                 at.field("connectivity").flatMap(new ClusterConnectivityReader(checks)::read);
         Map<String, DeclaredPool> pools =
                 at.field("pools").map(new DeclaredPoolReader(checks)::read).orElse(Map.of());
+        Map<String, String> prices =
+                at.field("prices").map(new NodePriceReader(checks)::read).orElse(Map.of());
         boolean revoked = flag(at, "revoked");
         Optional<SecretScope> secrets = at.field("secrets").flatMap(scope -> checks.oneOf(scope, SCOPES));
         if (name.isEmpty() || tier.isEmpty()) {
@@ -134,6 +137,7 @@ public final class ClusterReader {
                 forced,
                 elastic.orElse(null),
                 pools,
+                prices,
                 connectivity.orElse(null),
                 revoked,
                 secrets.orElse(null),

@@ -1,15 +1,12 @@
 package io.qonnect.agent.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.MemberClusterApi;
 import io.qonnect.agent.reconcile.fields.NameMapping;
 import io.qonnect.kb.cluster.ClusterClasses;
-import io.qonnect.kb.cluster.ClusterClasses.Priority;
 import io.qonnect.kb.cluster.DataSupport;
 import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.kb.record.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +30,7 @@ public final class ClusterClassReader {
     /** Returns a report with the classes. Moves with data create new claims, so the classes of existing volumes do not count for them. */
     public ServedApi addTo(ServedApi served) throws ApiFailure {
         Optional<Set<String>> provisioned = list("storage.k8s.io/v1", "StorageClass", all -> all)
-                .map(classes -> byName(classes, "/provisioner").keySet());
+                .map(classes -> ClusterClasses.byName(classes, "/provisioner").keySet());
         Optional<List<String>> ofVolumes = list(
                 "v1",
                 "PersistentVolume",
@@ -46,10 +43,10 @@ public final class ClusterClassReader {
         return served.withData(data)
                 .withClasses(new ClusterClasses(
                         list("scheduling.k8s.io/v1", "PriorityClass", all -> all)
-                                .map(ClusterClassReader::priorities)
+                                .map(ClusterClasses::prioritiesOf)
                                 .orElse(null),
                         list("node.k8s.io/v1", "RuntimeClass", all -> all)
-                                .map(ClusterClassReader::runtimes)
+                                .map(ClusterClasses::runtimesOf)
                                 .orElse(null),
                         provisioned
                                 .flatMap(classes -> ofVolumes.map(
@@ -57,23 +54,8 @@ public final class ClusterClassReader {
                                                 .collect(Collectors.toSet()))))
                                 .orElse(null),
                         list("networking.k8s.io/v1", "IngressClass", all -> all)
-                                .map(classes -> withIngressAliases(byName(classes, "/spec/controller")))
+                                .map(classes -> withIngressAliases(ClusterClasses.byName(classes, "/spec/controller")))
                                 .orElse(null)));
-    }
-
-    /** Returns a field of each class. The default class is also listed under the empty name. */
-    private static Map<String, String> byName(List<JsonNode> classes, String field) {
-        Map<String, String> values = new TreeMap<>();
-        for (JsonNode one : classes) {
-            values.put(one.at("/metadata/name").asText(), one.at(field).asText());
-            if (one.at("/metadata/annotations")
-                    .propertyStream()
-                    .anyMatch(mark -> mark.getKey().endsWith(".kubernetes.io/is-default-class")
-                            && mark.getValue().asBoolean())) {
-                values.put("", one.at(field).asText());
-            }
-        }
-        return values;
     }
 
     private List<String> withStorageAliases(Set<String> present) {
@@ -103,32 +85,5 @@ public final class ClusterClassReader {
             }
             return Optional.empty();
         }
-    }
-
-    private static Map<String, Priority> priorities(List<JsonNode> classes) {
-        Map<String, Priority> byName = new TreeMap<>();
-        for (JsonNode one : classes) {
-            Priority priority = new Priority(
-                    one.path("value").asInt(),
-                    !one.path("preemptionPolicy").asText().equals("Never"));
-            byName.put(one.at("/metadata/name").asText(), priority);
-            if (one.path("globalDefault").asBoolean()) {
-                byName.put("", priority);
-            }
-        }
-        return byName;
-    }
-
-    private static Map<String, JsonNode> runtimes(List<JsonNode> classes) {
-        Map<String, JsonNode> byName = new TreeMap<>();
-        for (JsonNode one : classes) {
-            ObjectNode added = Json.mapper().createObjectNode();
-            one.path("scheduling").forEachEntry(added::set);
-            if (one.at("/overhead/podFixed").isObject()) {
-                added.set("overhead", one.at("/overhead/podFixed"));
-            }
-            byName.put(one.at("/metadata/name").asText(), added);
-        }
-        return byName;
     }
 }

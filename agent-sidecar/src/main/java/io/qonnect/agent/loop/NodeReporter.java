@@ -1,7 +1,8 @@
 package io.qonnect.agent.loop;
 
-import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.demand.nodes.NodeReportFactory;
+import io.qonnect.demand.nodes.NodeView;
 import io.qonnect.kb.report.NodeReport;
 import java.time.Clock;
 import java.time.Duration;
@@ -120,7 +121,7 @@ final class NodeReporter {
     }
 
     private void report(NodeView node, boolean always) {
-        NodeReport report = NodeReportFactory.of(node, observed, latency, clock.instant());
+        NodeReport report = NodeReportFactory.of(node, observed.requestedOn(node.name()), latency, clock.instant());
         NodeReport last = reported.get(node.name());
         if (always || last == null || !isSameExceptTime(report, last)) {
             reported.put(node.name(), report);

@@ -2,13 +2,12 @@ package io.qonnect.agent.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.observe.NodeView;
-import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.demand.nodes.NodeReportFactory;
+import io.qonnect.demand.nodes.NodeView;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.report.NodeReading;
 import io.qonnect.kb.report.NodeReport;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ class NodeReportFactoryTest {
 
     private static NodeReport report(Map<String, String> labels) {
         NodeView node = new NodeView("a", true, true, Resources.ZERO, labels, 0, List.of(), Map.of());
-        return NodeReportFactory.of(node, new ObservedCluster(Clock.systemUTC()), OptionalDouble.empty(), NOW);
+        return NodeReportFactory.of(node, Map.of(), OptionalDouble.empty(), NOW);
     }
 
     @Test

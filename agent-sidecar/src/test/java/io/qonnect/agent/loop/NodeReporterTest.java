@@ -2,8 +2,8 @@ package io.qonnect.agent.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObservedCluster;
+import io.qonnect.demand.nodes.NodeView;
 import io.qonnect.kb.cluster.Resources;
 import java.time.Clock;
 import java.util.List;

@@ -9,10 +9,11 @@ import io.qonnect.agent.kubernetes.ClusterClassReader;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
-import io.qonnect.agent.loop.NodeReportFactory;
 import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.fields.NameMapping;
+import io.qonnect.demand.nodes.NodeReportFactory;
+import io.qonnect.demand.nodes.NodeView;
 import io.qonnect.demand.nodes.PodSet;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.application.ComponentSpec;
@@ -148,7 +149,10 @@ class SchedulerAgreementIT {
         awaitSchedulerCache();
         return nodes.stream()
                 .map(node -> NodeReportFactory.of(
-                        KubeObjectViewMapper.node(node), observed, OptionalDouble.empty(), Instant.EPOCH))
+                        NodeView.of(node),
+                        observed.requestedOn(node.at("/metadata/name").asText()),
+                        OptionalDouble.empty(),
+                        Instant.EPOCH))
                 .toList();
     }
 

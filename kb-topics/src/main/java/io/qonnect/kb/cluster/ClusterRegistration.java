@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param forced whether the drain ends running Jobs instead of waiting for them
  * @param elastic limits up to which its autoscaler adds nodes for pending pods; null = the cluster does not scale
  * @param pools the pools to which its autoscaler adds nodes, by name
+ * @param prices the price of a node by its {@link NodePriceKey}, such as {@code "0.2 USD/h"}
  * @param connectivity how it is connected with other clusters; null = nothing is declared
  * @param revoked whether the cluster is no longer trusted: it gets no records, and its reports are ignored. A revoked
  *     cluster is also in a forced drain, which is what processes of earlier releases follow
@@ -54,6 +55,7 @@ public record ClusterRegistration(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean forced,
         @Nullable NodeAutoscalingLimits elastic,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, DeclaredPool> pools,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> prices,
         @Nullable Connectivity connectivity,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean revoked,
         @Nullable SecretScope secrets,
@@ -72,6 +74,7 @@ public record ClusterRegistration(
         connectivity = Connectivity.NONE.equals(connectivity) ? null : connectivity;
         labels = labels == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(labels));
         pools = pools == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(pools));
+        prices = prices == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(prices));
         extra = extra == null ? new LinkedHashMap<>() : new LinkedHashMap<>(extra);
         Map<String, String> more = new TreeMap<>();
         Optional.ofNullable(extra.remove(FactCompatibilitySplitter.FIELD))
@@ -103,6 +106,7 @@ public record ClusterRegistration(
                 .labels(Map.of())
                 .facts(Map.of())
                 .pools(Map.of())
+                .prices(Map.of())
                 .cordoned(false)
                 .draining(false)
                 .forgotten(false)

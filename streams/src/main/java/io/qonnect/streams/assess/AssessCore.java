@@ -17,7 +17,10 @@ import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
-import io.qonnect.qos.cloud.CloudEstimator;
+import io.qonnect.qos.profile.AssessSettings;
+import io.qonnect.qos.profile.ClusterProfileAssembler;
+import io.qonnect.qos.profile.ClusterState;
+import io.qonnect.qos.profile.ProfileChangeFilter;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
@@ -327,13 +330,15 @@ public final class AssessCore {
     }
 
     private ClusterProfile profile(ClusterState state, long now) {
-        ClusterProfile reported = ClusterProfileAssembler.of(state, settings, now);
-        ClusterProfile whole = meters.track(ReadingMerger.of(reported, readings.ofClusters(), wallTime), wallTime);
-        ClusterProfile pooled = NodePoolAssembler.of(whole, state, readings.ofNodes(), wallTime);
-        ClusterProfile estimated = settings.cloudEstimates() ? CloudEstimator.addTo(pooled) : pooled;
-        return settings.requireDeclaredLabels() || estimated.onlyNamedSecrets()
-                ? ClusterProfileAssembler.markUntrustedLabels(estimated, state.registration())
-                : estimated;
+        return ClusterProfileAssembler.of(
+                state,
+                settings,
+                new ClusterProfileAssembler.Readings(
+                        readings.ofClusters(),
+                        readings.ofNodes(),
+                        profile -> meters.track(profile, wallTime),
+                        wallTime),
+                now);
     }
 
     /**

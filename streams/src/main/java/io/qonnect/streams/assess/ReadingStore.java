@@ -11,6 +11,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.Sha256;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.profile.NodePoolMemory;
 import io.qonnect.qos.reading.ReadingSeries;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.qonnect.streams.assess;
 
+import io.qonnect.qos.profile.ClusterState;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.qonnect.connections.PartitionCountSetting;
 import io.qonnect.connections.TimeoutProfile;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.topic.ApplicationTopicPartitionCount;
-import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.streams.intake.SealingSettings;
 import java.nio.file.Path;
 import java.time.Duration;

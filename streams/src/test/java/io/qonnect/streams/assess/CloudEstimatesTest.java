@@ -24,6 +24,7 @@ import io.qonnect.qos.charge.ChargeCalculator;
 import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.cloud.CloudEstimator;
 import io.qonnect.qos.explain.PlacementExplainer;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.qos.sheet.ScoringTimeContext;

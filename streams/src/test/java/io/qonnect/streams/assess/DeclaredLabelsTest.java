@@ -12,6 +12,7 @@ import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.score.ClusterRejection;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.qos.sheet.ScoreRequest;
 import io.qonnect.qos.sheet.Scorer;
 import io.qonnect.qos.sheet.ScoringTimeContext;

@@ -22,6 +22,8 @@ import io.qonnect.kb.report.NodeReport;
 import io.qonnect.qos.charge.ChargeCalculator;
 import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.pool.LastResortFacts;
+import io.qonnect.qos.profile.NodePoolLimiter;
+import io.qonnect.qos.profile.NodePoolMemory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -373,5 +375,17 @@ class NodePoolPricesTest {
 
     private static NodeReport withPowerLabel(NodeReport node, String kilowatts) {
         return node.withReadings(Map.of("power.node", new NodeReading(kilowatts, "kWh/h", Instant.EPOCH, "label")));
+    }
+
+    @Test
+    void listedPricesNeverExpireAndGiveWayToASource() {
+        PooledCluster listed = new PooledCluster("prices: {m5.xlarge: 0.2 USD/h, other/spot: 0.08 USD/h}")
+                .with(PooledCluster.eks("a", "m5.xlarge", "ON_DEMAND"), PooledCluster.eks("b", "m5.xlarge", "SPOT"));
+        listed.pass(Duration.ofDays(400));
+        assertThat(listed.cost(PooledCluster.pod(""))).isEqualTo(0.05);
+        assertThat(listed.cost(PooledCluster.pod("'nodeSelector': {'eks.amazonaws.com/capacityType': 'SPOT'}")))
+                .isEqualTo(0.02);
+        listed.read("nodes: {qonnect.io/capacity-type: on-demand}, metric: cost.node, value: 0.4 USD/h");
+        assertThat(listed.cost(PooledCluster.pod(""))).isEqualTo(0.1);
     }
 }

@@ -19,6 +19,7 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.qos.charge.ChargeCalculator;
 import io.qonnect.qos.charge.ChargeFormula;
 import io.qonnect.qos.charge.Demand;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;

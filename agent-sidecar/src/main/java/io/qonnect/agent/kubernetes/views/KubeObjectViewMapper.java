@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kinds.OperatorManagedKinds;
 import io.qonnect.agent.observe.HealthIssue;
-import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
@@ -12,16 +11,8 @@ import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.operators.OperatorManagedKind;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
 import io.qonnect.demand.PodRequestCalculator;
-import io.qonnect.kb.cluster.GpuResources;
-import io.qonnect.kb.cluster.NodeLabels;
-import io.qonnect.kb.cluster.NodeTaint;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Converts Kubernetes objects to views with only the data that the agent needs. */
@@ -178,36 +169,6 @@ public final class KubeObjectViewMapper {
                 name(object) + ": " + condition.path("message").asText(),
                 lasting,
                 false);
-    }
-
-    public static NodeView node(JsonNode node) {
-        Set<NodeTaint> taints = new TreeSet<>(Comparator.comparing(NodeTaint::text));
-        for (JsonNode taint : node.path("spec").path("taints")) {
-            String effect = taint.path("effect").asText();
-            if (effect.equals("NoSchedule") || effect.equals("NoExecute")) {
-                taints.add(new NodeTaint(
-                        taint.path("key").asText(), taint.path("value").asText(""), effect));
-            }
-        }
-        if (node.path("spec").path("unschedulable").asBoolean()) {
-            taints.add(NodeTaint.CORDONED);
-        }
-        Map<String, String> labels = new HashMap<>();
-        node.path("metadata")
-                .path("labels")
-                .properties()
-                .forEach(l -> labels.put(l.getKey(), l.getValue().asText()));
-        JsonNode allocatable = node.path("status").path("allocatable");
-        return new NodeView(
-                name(node),
-                hasCondition(node, "Ready", "True"),
-                taints.isEmpty(),
-                PodRequestCalculator.amounts(allocatable),
-                NodeLabels.normalise(
-                        labels, node.path("spec").path("providerID").asText()),
-                Math.max(GpuResources.count(allocatable), NodeLabels.marksGpu(labels) ? 1 : 0),
-                List.copyOf(taints),
-                PodRequestCalculator.allAmounts(allocatable).extended());
     }
 
     private static String name(JsonNode object) {

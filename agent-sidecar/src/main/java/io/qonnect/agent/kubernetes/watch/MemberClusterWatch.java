@@ -9,12 +9,12 @@ import io.qonnect.agent.kubernetes.views.KubeObjectViewMapper;
 import io.qonnect.agent.kubernetes.views.NonWorkloadViewMapper;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.AgentTaskExecutor;
-import io.qonnect.agent.observe.NodeView;
 import io.qonnect.agent.observe.ObjectView;
 import io.qonnect.agent.observe.PodView;
 import io.qonnect.agent.observe.ReplicaSetView;
 import io.qonnect.agent.observe.WorkloadView;
 import io.qonnect.agent.reconcile.claims.VolumeClaimManager;
+import io.qonnect.demand.nodes.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,7 +81,7 @@ public final class MemberClusterWatch implements AutoCloseable {
         collection(
                 http,
                 "/api/v1/nodes",
-                KubeObjectViewMapper::node,
+                NodeView::of,
                 NodeView::name,
                 loop::onNode,
                 (id, version) -> loop.onNodeGone(id));

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.agent.observe.NodeView;
+import io.qonnect.demand.nodes.NodeView;
 import io.qonnect.kb.cluster.NodeLabels;
 import io.qonnect.kb.cluster.NodeTaint;
 import io.qonnect.kb.record.Json;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeMapperTest {
     private static NodeView view(String json) {
-        return KubeObjectViewMapper.node(Json.tryRead(json.replace('\'', '"').getBytes(UTF_8), JsonNode.class)
+        return NodeView.of(Json.tryRead(json.replace('\'', '"').getBytes(UTF_8), JsonNode.class)
                 .orElseThrow());
     }
 

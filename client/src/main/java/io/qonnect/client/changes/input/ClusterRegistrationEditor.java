@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies changes of the form {@code field=value} to a cluster's registration. */
 public final class ClusterRegistrationEditor {
+    /** The prefix of the fields with the price of an instance type. */
+    public static final String PRICE = "price/";
+
     private static final String LABEL = "label.";
     private static final String MAX_CPU = "max-cpu";
     private static final String MAX_MEMORY = "max-memory";
@@ -47,6 +50,7 @@ public final class ClusterRegistrationEditor {
     private @Nullable SecretScope secrets;
     private final Map<String, String> labels;
     private final Map<String, String> facts;
+    private final Map<String, String> prices;
 
     /** The cluster's autoscaling limits as text, keyed by the field names in {@link #ELASTIC}. */
     private final Map<String, String> autoscalingLimits = new TreeMap<>();
@@ -67,6 +71,7 @@ public final class ClusterRegistrationEditor {
         secrets = old.secrets();
         labels = new TreeMap<>(old.labels());
         facts = new TreeMap<>(old.facts());
+        prices = new TreeMap<>(old.prices());
         NodeAutoscalingLimits limits = old.elastic();
         if (limits != null) {
             autoscalingLimits.put(MAX_CPU, limits.maxCpu());
@@ -92,6 +97,7 @@ public final class ClusterRegistrationEditor {
                 .withGatewayAddress(change.gateway)
                 .withLabels(change.labels)
                 .withFacts(change.facts)
+                .withPrices(change.prices)
                 .withCordoned(change.cordoned)
                 .withElastic(limits)
                 .withPools(change.pools.result())
@@ -194,6 +200,15 @@ public final class ClusterRegistrationEditor {
             pools.setField(field, value);
             return;
         }
+        if (field.startsWith(PRICE)) {
+            put(
+                    prices,
+                    field.substring(PRICE.length()),
+                    LenientMetricValueParser.toStoredForm(Metric.COST.id(), value)
+                            .value()
+                            .orElse(value));
+            return;
+        }
         if (field.startsWith(LABEL)) {
             put(labels, field.substring(LABEL.length()), value);
             return;
@@ -204,7 +219,7 @@ public final class ClusterRegistrationEditor {
             problems.add("Field is \"" + field
                     + "\"; it must be tier, region, gateway, cordoned, secrets, billing, carbon-kind, label.NAME, "
                     + String.join(", ", ELASTIC) + ", " + String.join(", ", CONNECTIVITY)
-                    + ", pool.NAME.FIELD, distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
+                    + ", pool.NAME.FIELD, price/TYPE, distance.CLUSTER, load-balancer.class, load-balancer.source-ranges, load-balancer.annotation.KEY, "
                     + Arrays.stream(Metric.values())
                             .flatMap(known -> known.shortNames().stream())
                             .sorted()

@@ -3,8 +3,8 @@ package io.qonnect.client.status.sources;
 import io.qonnect.client.status.risk.IgnoredInput;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
+import io.qonnect.kb.cluster.NodePriceKey;
 import io.qonnect.kb.reading.ReadingSubject;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,8 @@ public final class SourceLister {
                         .flatMap(entry -> Stream.concat(
                                         Stream.of(entry.getValue()),
                                         Stream.ofNullable(entry.getValue().hidden()))
-                                .filter(Fact::isReading)
+                                .filter(fact ->
+                                        fact.isReading() && !fact.source().equals(NodePriceKey.SOURCE))
                                 .map(fact -> SourceResult.of(profile.cluster(), entry.getKey(), fact))));
     }
 

@@ -2,8 +2,8 @@ package io.qonnect.streams.assess.kafka;
 
 import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.topic.Topics;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.streams.assess.AssessCore;
-import io.qonnect.streams.assess.AssessSettings;
 import io.qonnect.streams.assess.RegisteredClusters;
 import io.qonnect.streams.core.IncomingRecord;
 import io.qonnect.streams.core.StreamEffect;

@@ -1,7 +1,7 @@
 package io.qonnect.streams.assess.kafka;
 
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.streams.assess.RegisteredClusters;
 import io.qonnect.streams.kafka.DeadLetterTopicExtractor;
 import io.qonnect.streams.kafka.StateStoreFactory;

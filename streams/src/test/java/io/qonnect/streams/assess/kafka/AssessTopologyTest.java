@@ -12,7 +12,7 @@ import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
-import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.streams.assess.RegisteredClusters;
 import io.qonnect.streams.kafka.Driver;
 import java.time.Duration;

@@ -22,7 +22,7 @@ import io.qonnect.planner.lead.LeadInput;
 import io.qonnect.planner.liveness.LivenessTimeouts;
 import io.qonnect.planner.output.ComponentOutputRecord;
 import io.qonnect.planner.output.NetworkingOutputRecord;
-import io.qonnect.streams.assess.AssessSettings;
+import io.qonnect.qos.profile.AssessSettings;
 import io.qonnect.streams.core.StreamEffect;
 import java.time.Duration;
 import java.time.Instant;

@@ -45,6 +45,7 @@ public final class ClusterCloner {
                 .build()
                 .with(declared.elastic())
                 .withPools(declared.pools())
+                .withPrices(declared.prices())
                 .withSecrets(declared.secrets())
                 .withConnectivity(connectivity(name, declared, dryRunInput));
         List<ClusterRecords.TimestampedReport> reports = agent.all().stream()

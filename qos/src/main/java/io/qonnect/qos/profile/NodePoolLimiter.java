@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.NodePool;
@@ -16,9 +16,9 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /** Bounds the number of a cluster's pools, since Karpenter may choose among hundreds of instance types. */
-final class NodePoolLimiter {
+public final class NodePoolLimiter {
     /** The number of pools that are listed one by one. */
-    static final int MAX_SINGLE = 32;
+    public static final int MAX_SINGLE = 32;
     /** The number of pools into which the others are merged. */
     static final int MAX_MERGED = 8;
 

@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import java.time.Duration;
 import java.util.Map;
@@ -11,8 +11,8 @@ import java.util.TreeMap;
  *
  * @param <V> type of the values
  */
-final class RetainedNodeValues<V> {
-    static final Duration RETENTION = Duration.ofMinutes(1);
+public final class RetainedNodeValues<V> {
+    public static final Duration RETENTION = Duration.ofMinutes(1);
 
     private final Map<String, Long> since = new TreeMap<>();
 

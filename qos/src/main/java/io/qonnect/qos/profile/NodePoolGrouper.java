@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.Fact;

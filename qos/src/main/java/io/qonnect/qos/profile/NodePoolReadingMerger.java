@@ -1,15 +1,15 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import io.qonnect.demand.nodes.NodeNeeds;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodePool;
+import io.qonnect.kb.cluster.NodePriceKey;
 import io.qonnect.kb.reading.FactConverter;
+import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.qos.pool.NodePoolView;
 import io.qonnect.qos.pool.PoolMix;
-import io.qonnect.qos.reading.ReadingSeries;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -21,14 +21,26 @@ import java.util.stream.Collectors;
 
 /** Adds the readings that name some nodes to the {@link NodePool}s of these nodes.
  *
- * <p>As for clusters, a reading overrides a label, and a fresh reading wins over a stale one. Next, the reading that names more node labels wins. A reading for the whole cluster holds only for the pools that have none of their own, and its node price not for GPU nodes: a source that prices pools gives the cluster the price of ordinary nodes. */
+ * <p>As for clusters, a reading overrides a label, and a fresh reading wins over a stale one. A listed price gives way even to a stale reading, so that a silent source moves nothing. Next, the reading that names more node labels wins. A reading for the whole cluster holds only for the pools that have none of their own, and its node price not for GPU nodes: a source that prices pools gives the cluster the price of ordinary nodes. */
 final class NodePoolReadingMerger {
-    private record Match(ReadingSeries series, Map<String, String> nodes, Fact fact) {}
+    /** A value for some nodes of a cluster. */
+    record Match(ReadingSubject subject, String metric, Fact fact) {
+        Match {
+            fact = FactConverter.ifPossible(metric, fact);
+        }
 
-    private static final Comparator<Match> BEST_FIRST = Comparator.comparing((Match match) -> match.fact.state())
-            .thenComparing(match -> -match.nodes.size())
-            .thenComparing(match -> -match.series.subject().specificity())
-            .thenComparing(match -> match.series.source());
+        Map<String, String> nodes() {
+            return Objects.requireNonNull(subject.nodes());
+        }
+    }
+
+    private static final Comparator<Match> BEST_FIRST = Comparator.comparing(
+                    (Match match) -> match.fact.value() == null)
+            .thenComparing(match -> match.fact.source().equals(NodePriceKey.SOURCE))
+            .thenComparing(match -> match.fact.state())
+            .thenComparing(match -> -match.nodes().size())
+            .thenComparing(match -> -match.subject.specificity())
+            .thenComparing(match -> match.fact.source());
 
     private NodePoolReadingMerger() {}
 
@@ -36,19 +48,14 @@ final class NodePoolReadingMerger {
      * Returns the pools with their readings, and with their prices in the cluster's currency.
      *
      * @param cluster the profile with the readings that hold for all nodes
-     * @param series the series for some nodes of this cluster
+     * @param values the values for some nodes of this cluster
      */
-    static List<NodePool> merge(ClusterProfile cluster, List<NodePool> pools, List<ReadingSeries> series, Instant now) {
-        List<Match> matches = series.stream()
-                .map(one -> new Match(
-                        one,
-                        Objects.requireNonNull(one.subject().nodes()),
-                        FactConverter.ifPossible(one.metric(), one.fact(now))))
-                .filter(match -> pools.stream().anyMatch(pool -> pool.hasLabels(match.nodes)))
+    static List<NodePool> merge(ClusterProfile cluster, List<NodePool> pools, List<Match> values) {
+        List<Match> matches = values.stream()
+                .filter(match -> pools.stream().anyMatch(pool -> pool.hasLabels(match.nodes())))
                 .sorted(BEST_FIRST)
                 .toList();
-        Set<String> readByPool =
-                matches.stream().map(match -> match.series.metric()).collect(Collectors.toSet());
+        Set<String> readByPool = matches.stream().map(match -> match.metric).collect(Collectors.toSet());
         return pools.stream()
                 .map(pool -> pool.withFacts(facts(cluster, pool, matches, readByPool)))
                 .toList();
@@ -73,8 +80,8 @@ final class NodePoolReadingMerger {
             ClusterProfile cluster, NodePool pool, List<Match> bestFirst, Set<String> readByPool) {
         Map<String, Fact> readings = new HashMap<>();
         bestFirst.stream()
-                .filter(match -> pool.hasLabels(match.nodes))
-                .forEach(match -> readings.putIfAbsent(match.series.metric(), match.fact));
+                .filter(match -> pool.hasLabels(match.nodes()))
+                .forEach(match -> readings.putIfAbsent(match.metric, match.fact));
         // the cluster's other values are needed for their exchange rates
         Map<String, Fact> facts = new TreeMap<>(cluster.facts());
         facts.keySet().removeAll(NodePool.METRICS);

@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * What {@link AssessCore} knows about one cluster: its registration, nodes, last heartbeat and last published
  * {@link ClusterProfile}. Times are {@link System#nanoTime} values of this process.
  */
-final class ClusterState {
+public final class ClusterState {
     /** A node report with its time of arrival. */
     private record ReceivedNodeReport(Report report, NodeReport node, long at) {}
 
@@ -64,26 +64,25 @@ final class ClusterState {
      */
     private @Nullable Long moreFreeSince;
 
-    ClusterState(String name) {
+    public ClusterState(String name) {
         this.name = name;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    @Nullable
-    ClusterRegistration registration() {
+    public @Nullable ClusterRegistration registration() {
         return registration;
     }
 
-    void register(@Nullable ClusterRegistration now) {
+    public void register(@Nullable ClusterRegistration now) {
         left = now == null && (left || registration != null);
         registration = now;
     }
 
     /** Records which run of the agent (its incarnation) sent a report, and the report's sequence number. */
-    void updateSequence(Report report) {
+    public void updateSequence(Report report) {
         if (!report.incarnation().equals(incarnation)) {
             incarnation = report.incarnation();
             sequence = report.sequence();
@@ -105,7 +104,7 @@ final class ClusterState {
      * for the first heartbeat, after a heartbeat timeout, after a restart of the agent, and when the API server has
      * become reachable or unreachable.
      */
-    boolean recordHeartbeat(Report report, Heartbeat heartbeat, long now) {
+    public boolean recordHeartbeat(Report report, Heartbeat heartbeat, long now) {
         Report before = heartbeatReport;
         Heartbeat last = before == null ? null : before.heartbeat();
         heartbeatReport = report;
@@ -124,7 +123,7 @@ final class ClusterState {
      * Restores the state of a cluster that was not ready before the restart. The cluster remains not ready, with the
      * stored reason, until its next heartbeat.
      */
-    void restoreNotReady(@Nullable String reason, long lastHeartbeatNanos) {
+    public void restoreNotReady(@Nullable String reason, long lastHeartbeatNanos) {
         restoredReason = reason;
         lastHeartbeatAt = lastHeartbeatNanos;
         silent = true;
@@ -134,21 +133,21 @@ final class ClusterState {
      * Whether a node report is a duplicate: a report at least as new, from the same run of the agent, was already
      * handled.
      */
-    boolean isOldNodeReport(Report report, NodeReport node) {
+    public boolean isOldNodeReport(Report report, NodeReport node) {
         ReceivedNodeReport existing = nodes.get(node.name());
         return existing != null
                 && existing.report.incarnation().equals(report.incarnation())
                 && existing.report.sequence() >= report.sequence();
     }
 
-    boolean isOldHeartbeat(Report report) {
+    public boolean isOldHeartbeat(Report report) {
         Report existing = heartbeatReport;
         return existing != null
                 && existing.incarnation().equals(report.incarnation())
                 && existing.sequence() >= report.sequence();
     }
 
-    void node(Report report, NodeReport node, long now) {
+    public void node(Report report, NodeReport node, long now) {
         if (node.present()) {
             nodes.put(node.name(), new ReceivedNodeReport(report, node, now));
         } else {
@@ -160,41 +159,41 @@ final class ClusterState {
      * Drops the nodes that were deleted while the cluster's agent was down, and returns their names. A restarted agent
      * reports all existing nodes, so a node that only its previous run reported no longer exists.
      */
-    List<String> dropDeparted(Report heartbeat) {
+    public List<String> dropDeparted(Report heartbeat) {
         List<String> gone = departed.onHeartbeat(
                 heartbeat.incarnation(), nodes, node -> node.report().incarnation());
         nodes.keySet().removeAll(gone);
         return gone;
     }
 
-    int nodeCount() {
+    public int nodeCount() {
         return nodes.size();
     }
 
-    boolean hasNode(String node) {
+    public boolean hasNode(String node) {
         return nodes.containsKey(node);
     }
 
-    boolean removeNode(String node) {
+    public boolean removeNode(String node) {
         return nodes.remove(node) != null;
     }
 
-    List<NodeReport> nodes() {
+    public List<NodeReport> nodes() {
         return nodes.values().stream().map(ReceivedNodeReport::node).toList();
     }
 
     /** Whether the cluster has sent a heartbeat, and has not been marked as timed out since. */
-    boolean isLive() {
+    public boolean isLive() {
         return heartbeatReport != null && !silent;
     }
 
     /** Whether the last heartbeat is older than the limit. */
-    boolean isOverdue(long now, Duration limit) {
+    public boolean isOverdue(long now, Duration limit) {
         return hasElapsed(lastHeartbeatAt, now, limit);
     }
 
     /** Whether the last heartbeat is older than the limit, or will be after two more missing heartbeats. */
-    boolean isNearlyOverdue(long now, Duration limit) {
+    public boolean isNearlyOverdue(long now, Duration limit) {
         Heartbeat last = heartbeat();
         // cap the interval that the agent reports, so that a wrong value cannot make a live cluster seem overdue
         long interval = last == null ? 0 : Math.max(0, Math.min(last.intervalMillis(), limit.toMillis() / 4));
@@ -206,7 +205,7 @@ final class ClusterState {
      * heartbeats for longer than {@code limit}. It qualifies at once if it was removed before its agent reported
      * anything. Must be called periodically, because the call also starts the timer for {@code limit}.
      */
-    boolean isGone(long now, Duration limit) {
+    public boolean isGone(long now, Duration limit) {
         Long since = goneSince;
         if (registration != null || isLive()) {
             goneSince = null;
@@ -223,18 +222,18 @@ final class ClusterState {
     }
 
     /** Restarts the heartbeat timeout. */
-    void restartTimeout(long now) {
+    public void restartTimeout(long now) {
         lastHeartbeatAt = now;
     }
 
-    void markSilent() {
+    public void markSilent() {
         silent = true;
     }
 
     /**
      * Checks whether the measured values are stale. Returns whether the result differs from that of the previous check.
      */
-    boolean updateStaleness(long now, Duration limit) {
+    public boolean updateStaleness(long now, Duration limit) {
         boolean was = stale;
         stale = nodes.values().stream().anyMatch(n -> hasMeasured(n.node) && hasElapsed(n.at, now, limit))
                 || hasElapsed(emptySince(now), now, limit);
@@ -265,7 +264,7 @@ final class ClusterState {
         return restoredReason;
     }
 
-    boolean isRevoked() {
+    public boolean isRevoked() {
         return registration != null && registration.revoked();
     }
 
@@ -285,14 +284,12 @@ final class ClusterState {
         return lastLabels;
     }
 
-    @Nullable
-    Heartbeat heartbeat() {
+    public @Nullable Heartbeat heartbeat() {
         Report report = heartbeatReport;
         return report == null ? null : report.heartbeat();
     }
 
-    @Nullable
-    ClusterProfile lastPublished() {
+    public @Nullable ClusterProfile lastPublished() {
         return lastPublished;
     }
 
@@ -301,7 +298,7 @@ final class ClusterState {
         return publishedNodeLabels;
     }
 
-    void markPublished(ClusterProfile profile) {
+    public void markPublished(ClusterProfile profile) {
         lastPublished = profile;
         publishedNodeLabels = new TreeMap<>(profile.labels());
         if (registration != null) {
@@ -311,7 +308,7 @@ final class ClusterState {
     }
 
     /** Records whether more capacity is free than the last published cluster profile shows. */
-    void trackFreeCapacity(boolean more, long now) {
+    public void trackFreeCapacity(boolean more, long now) {
         Long since = moreFreeSince;
         moreFreeSince = more ? Long.valueOf(since == null ? now : since) : null;
     }
@@ -320,17 +317,17 @@ final class ClusterState {
      * Whether the cluster has had more free capacity than its published profile shows for at least
      * {@link ProfileChangeFilter#SMALL_INCREASE_DELAY}. After that delay, even a small increase is published.
      */
-    boolean hasLastingFreeCapacity(long now) {
+    public boolean hasLastingFreeCapacity(long now) {
         Long since = moreFreeSince;
         return since != null && hasElapsed(since, now, ProfileChangeFilter.SMALL_INCREASE_DELAY);
     }
 
     /** Makes the next {@link AssessCore#tick} rebuild the cluster's {@link ClusterProfile}. */
-    void assessLater() {
+    public void assessLater() {
         needsAssessment = true;
     }
 
-    void markAssessed() {
+    public void markAssessed() {
         needsAssessment = false;
     }
 
@@ -339,7 +336,7 @@ final class ClusterState {
      * when a small increase of free capacity has persisted long enough to be published, and when one of the
      * {@link RetainedNodeValues} has expired.
      */
-    boolean isDue(long now) {
+    public boolean isDue(long now) {
         return needsAssessment
                 || hasLastingFreeCapacity(now)
                 || lastFacts.hasExpiredValues(now)

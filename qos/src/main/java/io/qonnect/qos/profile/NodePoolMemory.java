@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.NodePool;
@@ -16,9 +16,9 @@ import java.util.TreeMap;
  *
  * <p>A pool is not remembered if it is unlikely to return: if its last node has turned into another kind, for example by a new label, or if a newer pool for the same pods has taken its place.
  */
-final class NodePoolMemory {
+public final class NodePoolMemory {
     /** How long an emptied pool is remembered. */
-    static final Duration REMEMBERED_FOR = Duration.ofDays(7);
+    public static final Duration REMEMBERED_FOR = Duration.ofDays(7);
     /** Pools that were first seen within this time of each other count as equally old, since an agent reports its nodes one by one. */
     private static final Duration SAME_AGE = Duration.ofSeconds(10);
 

@@ -1,9 +1,8 @@
-package io.qonnect.agent.loop;
+package io.qonnect.demand.nodes;
 
-import io.qonnect.agent.observe.NodeView;
-import io.qonnect.agent.observe.ObservedCluster;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeLabels;
+import io.qonnect.kb.cluster.ResourceList;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.report.NodeAllocation;
 import io.qonnect.kb.report.NodeReading;
@@ -31,14 +30,16 @@ public final class NodeReportFactory {
     /**
      * Returns the report for a node.
      *
+     * @param requested the requests of the node's pods, by their priority
      * @param latency latency of the whole cluster in milliseconds; empty = not measured
      */
-    public static NodeReport of(NodeView node, ObservedCluster observed, OptionalDouble latency, Instant now) {
+    public static NodeReport of(
+            NodeView node, Map<Integer, ResourceList> requested, OptionalDouble latency, Instant now) {
         Map<String, NodeReading> readings = readings(node.labels(), now);
         latency.ifPresent(millis -> readings.put(
                 Metric.LATENCY.id(),
                 new NodeReading(String.format(Locale.ROOT, "%.3f", millis), Metric.LATENCY.unit(), now, "measured")));
-        NodeAllocation allocation = new NodeAllocation(node.extended(), observed.requestedOn(node.name()));
+        NodeAllocation allocation = new NodeAllocation(node.extended(), requested);
         return new NodeReport(
                 node.name(),
                 true,
@@ -54,7 +55,7 @@ public final class NodeReportFactory {
                 allocation);
     }
 
-    static NodeReport gone(String name) {
+    public static NodeReport gone(String name) {
         return NodeReport.builder(name)
                 .present(false)
                 .ready(false)

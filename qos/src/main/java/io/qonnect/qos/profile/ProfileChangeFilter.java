@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link AssessCore} also publishes a smaller increase of free capacity once it has lasted for
  * {@link #SMALL_INCREASE_DELAY}.
  */
-final class ProfileChangeFilter {
+public final class ProfileChangeFilter {
     /** Upper limit for an ignored capacity change: 50 millicores, 64 MiB of memory, 256 MiB of storage, 4 pods. */
     static final Resources SMALL = new Resources(50, 64L << 20, 256L << 20, 4);
 
@@ -36,7 +36,7 @@ final class ProfileChangeFilter {
      * How long a small increase of free capacity must last before it is published. Without the delay, every pod that
      * ends would cause a new cluster profile.
      */
-    static final Duration SMALL_INCREASE_DELAY = Duration.ofSeconds(5);
+    public static final Duration SMALL_INCREASE_DELAY = Duration.ofSeconds(5);
 
     /**
      * An unchanged value from the topic {@code readings} is published again once its timestamp has advanced by more
@@ -46,11 +46,11 @@ final class ProfileChangeFilter {
 
     private final double band;
 
-    ProfileChangeFilter(double band) {
+    public ProfileChangeFilter(double band) {
         this.band = band;
     }
 
-    boolean differsEnough(ClusterProfile before, ClusterProfile now) {
+    public boolean differsEnough(ClusterProfile before, ClusterProfile now) {
         return !before.withoutVolatileFields().equals(now.withoutVolatileFields())
                 || !before.incarnation().equals(now.incarnation())
                 || facts(before.facts(), now.facts())
@@ -68,7 +68,7 @@ final class ProfileChangeFilter {
     }
 
     /** Whether more of any resource is free than before. Even a tiny increase may be what a pending pod needs. */
-    static boolean hasMoreFreeCapacity(Capacity before, Capacity now) {
+    public static boolean hasMoreFreeCapacity(Capacity before, Capacity now) {
         return !now.free().fitsIn(before.free())
                 || !now.largestNodeFree().fitsIn(before.largestNodeFree())
                 || !now.added().sum().fitsIn(before.added().sum())

@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import java.time.Duration;
 

@@ -1,4 +1,4 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
 import io.qonnect.kb.cluster.Billing;
 import io.qonnect.kb.cluster.Capacity;
@@ -13,18 +13,22 @@ import io.qonnect.kb.report.ClusterCapacityCalculator;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.qos.cloud.CloudEstimator;
+import io.qonnect.qos.reading.ReadingSeries;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a {@link ClusterProfile}, the summary of a cluster's readiness, capacity, labels and metric values. Values
  * that the operator set in the cluster's registration override those that its nodes report.
  */
-final class ClusterProfileAssembler {
+public final class ClusterProfileAssembler {
 
     private static final String NO_NODE =
             "it has no node. Where an autoscaler adds some, declare how far: set cluster NAME max-cpu=... max-memory=...";
@@ -34,7 +38,29 @@ final class ClusterProfileAssembler {
 
     private ClusterProfileAssembler() {}
 
-    static ClusterProfile of(ClusterState state, AssessSettings settings, long now) {
+    /**
+     * The published values that may hold for a cluster.
+     *
+     * @param meters adds what follows from the history of power meters
+     */
+    public record Readings(
+            Collection<ReadingSeries> ofClusters,
+            Collection<ReadingSeries> ofNodes,
+            UnaryOperator<ClusterProfile> meters,
+            Instant at) {}
+
+    /** Returns the profile. {@code now} is a value of {@link System#nanoTime}. */
+    public static ClusterProfile of(ClusterState state, AssessSettings settings, Readings readings, long now) {
+        ClusterProfile whole = readings.meters()
+                .apply(ReadingMerger.of(reported(state, settings, now), readings.ofClusters(), readings.at()));
+        ClusterProfile pooled = NodePoolAssembler.of(whole, state, readings.ofNodes(), readings.at());
+        ClusterProfile estimated = settings.cloudEstimates() ? CloudEstimator.addTo(pooled) : pooled;
+        return settings.requireDeclaredLabels() || estimated.onlyNamedSecrets()
+                ? markUntrustedLabels(estimated, state.registration())
+                : estimated;
+    }
+
+    private static ClusterProfile reported(ClusterState state, AssessSettings settings, long now) {
         ClusterRegistration registration = state.registration();
         List<NodeReport> counted = ClusterCapacityCalculator.usableNodes(state.nodes());
         Capacity capacity = ClusterCapacityCalculator.of(
@@ -89,7 +115,8 @@ final class ClusterProfileAssembler {
     }
 
     /** Marks the labels that the registration does not declare, whether nodes report them or Assess derived them. */
-    static ClusterProfile markUntrustedLabels(ClusterProfile profile, @Nullable ClusterRegistration registration) {
+    private static ClusterProfile markUntrustedLabels(
+            ClusterProfile profile, @Nullable ClusterRegistration registration) {
         return profile.withUntrustedLabels(profile.labels().keySet().stream()
                 .filter(key -> registration == null || !registration.labels().containsKey(key))
                 .toList());

@@ -1,15 +1,19 @@
-package io.qonnect.streams.assess;
+package io.qonnect.qos.profile;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.qonnect.demand.PodRequestCalculator;
+import io.qonnect.demand.nodes.DeclaredNodeSize;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.DeclaredPool;
-import io.qonnect.kb.cluster.GpuResources;
+import io.qonnect.kb.cluster.Fact;
+import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodeLabels;
 import io.qonnect.kb.cluster.NodePool;
-import io.qonnect.kb.record.Json;
+import io.qonnect.kb.cluster.NodePriceKey;
+import io.qonnect.kb.reading.LenientMetricValueParser;
+import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.report.NodeReport;
+import io.qonnect.qos.profile.NodePoolReadingMerger.Match;
 import io.qonnect.qos.reading.ReadingSeries;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Adds its {@link NodePool}s to a {@link ClusterProfile}, with the readings that name their nodes. */
 final class NodePoolAssembler {
@@ -37,10 +42,14 @@ final class NodePoolAssembler {
      */
     static ClusterProfile of(
             ClusterProfile profile, ClusterState state, Collection<ReadingSeries> ofNodes, Instant now) {
-        List<ReadingSeries> series =
-                ofNodes.stream().filter(one -> one.subject().matches(profile)).toList();
-        Set<String> selectedLabels = series.stream()
-                .flatMap(one -> Objects.requireNonNull(one.subject().nodes()).keySet().stream())
+        List<Match> values = Stream.concat(
+                        ofNodes.stream()
+                                .filter(one -> one.subject().matches(profile))
+                                .map(one -> new Match(one.subject(), one.metric(), one.fact(now))),
+                        Stream.ofNullable(state.registration()).flatMap(NodePoolAssembler::listedPrices))
+                .toList();
+        Set<String> selectedLabels = values.stream()
+                .flatMap(one -> one.nodes().keySet().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         List<NodeReport> nodes =
                 state.nodes().stream().filter(NodeReport::takesSomePods).toList();
@@ -58,22 +67,32 @@ final class NodePoolAssembler {
                 .orElse(Map.of());
         NodePoolGrouper grouper = new NodePoolGrouper(nodes, selectedLabels, elastic, state.measuredAreStale());
         List<NodePool> pools = new ArrayList<>(
-                series.isEmpty() && earlier.isEmpty() && declared.isEmpty() && grouper.areOrdinaryAndAlike()
+                values.isEmpty() && earlier.isEmpty() && declared.isEmpty() && grouper.areOrdinaryAndAlike()
                         ? List.of()
                         : grouper.pools());
         pools.addAll(state.poolMemory().emptied(earlier, pools, grouper.kindsByNode(), now));
         declared.forEach((name, pool) -> pools.add(withoutNodes(name, pool)));
-        if (pools.isEmpty() || (pools.size() == 1 && series.isEmpty() && grouper.areOrdinaryAndAlike())) {
+        if (pools.isEmpty() || (pools.size() == 1 && values.isEmpty() && grouper.areOrdinaryAndAlike())) {
             return profile;
         }
-        List<NodePool> valued =
-                NodePoolLimiter.limit(NodePoolReadingMerger.merge(profile, pools, series, now), elastic);
+        List<NodePool> valued = NodePoolLimiter.limit(NodePoolReadingMerger.merge(profile, pools, values), elastic);
         return NodePoolReadingMerger.withOrdinaryValues(profile.withPools(valued));
+    }
+
+    /** Returns the declared prices of instance types as readings that never expire. */
+    private static Stream<Match> listedPrices(ClusterRegistration cluster) {
+        return cluster.prices().entrySet().stream()
+                .flatMap(price -> LenientMetricValueParser.parse(Metric.COST.id(), price.getValue()).value().stream()
+                        .map(amount -> new Match(
+                                new ReadingSubject(cluster.name(), null, null, NodePriceKey.labels(price.getKey())),
+                                Metric.COST.id(),
+                                Fact.builder(amount.value(), amount.unit(), FactState.Fresh, NodePriceKey.SOURCE)
+                                        .build())));
     }
 
     /** Returns the nodes that a declared pool may add, so that readings and estimates can price them. */
     private static NodePool withoutNodes(String name, DeclaredPool pool) {
-        JsonNode size = Json.mapper().valueToTree(pool.size());
+
         List<String> unknown = DeclaredPool.IMPLICIT_LABELS.stream()
                 .filter(key -> !pool.labels().containsKey(key))
                 .toList();
@@ -83,8 +102,8 @@ final class NodePoolAssembler {
                 NodeLabels.normalise(pool.labels(), ""),
                 unknown,
                 pool.taints(),
-                PodRequestCalculator.amounts(size),
-                GpuResources.count(size),
+                DeclaredNodeSize.resources(pool),
+                DeclaredNodeSize.gpus(pool),
                 Map.of(),
                 null);
     }
