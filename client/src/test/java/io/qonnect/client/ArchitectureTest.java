@@ -21,7 +21,12 @@ class ArchitectureTest {
                 .consideringOnlyDependenciesInLayers()
                 .ensureAllClassesAreContainedInArchitecture()
                 .layer("adapters")
-                .definedBy("..client.kafka..", "..client.etcd..", "..client.context..")
+                .definedBy(
+                        "..client.kafka..",
+                        "..client.etcd..",
+                        "..client.context..",
+                        "..client.install..",
+                        "..client.kubectl..")
                 .layer("analysis")
                 .definedBy("..client.analysis..")
                 .layer("admin")
@@ -33,7 +38,12 @@ class ArchitectureTest {
                 .layer("store")
                 .definedBy("..client.store..")
                 .layer("basics")
-                .definedBy("io.qonnect.client", "..client.reason..", "..client.text..", "..client.select..")
+                .definedBy(
+                        "io.qonnect.client",
+                        "..client.reason..",
+                        "..client.text..",
+                        "..client.select..",
+                        "..client.process..")
                 .whereLayer("adapters")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("admin")

@@ -21,6 +21,7 @@ import io.qonnect.cli.command.application.UnpauseCommand;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.cluster.CordonCommand;
 import io.qonnect.cli.command.cluster.DrainCommand;
+import io.qonnect.cli.command.cluster.InstallCommand;
 import io.qonnect.cli.command.cluster.JoinCommand;
 import io.qonnect.cli.command.cluster.PublishReadingCommand;
 import io.qonnect.cli.command.cluster.RbacCommand;
@@ -36,9 +37,11 @@ import io.qonnect.cli.command.inspect.ExplainCommand;
 import io.qonnect.cli.command.inspect.GetCommand;
 import io.qonnect.cli.command.inspect.LogsCommand;
 import io.qonnect.cli.command.inspect.SavingsReportCommand;
+import io.qonnect.cli.command.inspect.ScanCommand;
 import io.qonnect.cli.command.inspect.TopCommand;
 import io.qonnect.cli.command.inspect.WhatIfCommand;
 import io.qonnect.cli.command.keys.KeysCommand;
+import io.qonnect.cli.command.login.ConsoleCommand;
 import io.qonnect.cli.command.login.LoginCommand;
 import io.qonnect.cli.command.login.LogoutCommand;
 import io.qonnect.cli.console.ExitCode;
@@ -90,7 +93,10 @@ public final class RootCommand extends BaseCommand implements Terminal.Owner, Ga
             PauseCommand.class,
             UnpauseCommand.class,
             DeleteCommand.class,
+            ScanCommand.class,
+            InstallCommand.class,
             JoinCommand.class,
+            ConsoleCommand.class,
             RbacCommand.class,
             AclsCommand.class,
             CordonCommand.class,

@@ -65,7 +65,10 @@ public final class GatewaySelector {
                     + "\" is both a login and a federation that `up` started. End one of them with `logout --context "
                     + name + "` or `down --context " + name + "`.");
         }
-        if (login.isEmpty() && !isOfUp && store.current().equals(Optional.of(name))) {
+        if (login.isEmpty()
+                && !isOfUp
+                && !store.hasInstallation(name)
+                && store.current().equals(Optional.of(name))) {
             String program = SuggestedCommandFormatter.PROGRAM;
             throw RequestFailed.notAccepted("The current context \"" + name + "\" has ended. Log in with `" + program
                     + " login URL`, or choose another with `" + program + " context --use NAME`.");

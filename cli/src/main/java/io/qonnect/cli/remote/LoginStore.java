@@ -2,6 +2,8 @@ package io.qonnect.cli.remote;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.context.FederationContext;
+import io.qonnect.client.install.Installation;
+import io.qonnect.kb.record.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -19,10 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The contexts that {@code qonnect login} made, and which context is the current one. Only the user can read the files. */
+/** The contexts that {@code login} and {@code install} made, and which context is the current one. Only the user can read the files. */
 public final class LoginStore {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,199}");
     private static final String SUFFIX = ".json";
+    private static final String INSTALLED = ".installation";
     private static final String CURRENT = "current";
     private static final int MAX_FILE_BYTES = 2 * 1024 * 1024;
 
@@ -88,14 +91,42 @@ public final class LoginStore {
         });
     }
 
+    public boolean hasInstallation(String name) {
+        return isName(name) && Files.exists(folder.resolve(name + INSTALLED));
+    }
+
+    public Optional<Installation> installation(String name) {
+        if (!hasInstallation(name)) {
+            return Optional.empty();
+        }
+        Path file = folder.resolve(name + INSTALLED);
+        requirePrivate(file);
+        return bytes(file)
+                .map(json -> Json.tryRead(json, Installation.class)
+                        .orElseThrow(() -> RequestFailed.notAccepted(
+                                "The context " + file + " is damaged. Run `install` again.")));
+    }
+
+    public void writeInstallation(String name, Installation installation) {
+        replace(folder.resolve(name + INSTALLED), Json.bytes(installation));
+    }
+
+    public List<String> installations() {
+        return names(INSTALLED);
+    }
+
     public List<String> names() {
+        return names(SUFFIX);
+    }
+
+    private List<String> names(String suffix) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(SUFFIX))
-                    .map(name -> name.substring(0, name.length() - SUFFIX.length()))
+                    .filter(name -> name.endsWith(suffix))
+                    .map(name -> name.substring(0, name.length() - suffix.length()))
                     .sorted()
                     .toList();
         } catch (IOException e) {
@@ -127,7 +158,7 @@ public final class LoginStore {
             if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
                     .endsWith("------")) {
                 throw RequestFailed.notAccepted("Other users have access to " + file
-                        + ", which holds your token. Run `chmod 600` on it, or log in again.");
+                        + ", which holds your credentials. Run `chmod 600` on it, or log in again.");
             }
         } catch (IOException e) {
             throw failed(file, "read", e);

@@ -1,6 +1,6 @@
 package io.qonnect.it.real;
 
-import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.kafka.KafkaUserCreator;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.client.rights.KafkaAcls.Role;
 import io.qonnect.it.secured.TlsIngress;
@@ -75,7 +75,7 @@ final class InstallationSite implements AutoCloseable {
         broker = Broker.start("broker", folder.resolve("broker"), users, core);
         try (var admin = broker.admin()) {
             for (Role role : KAFKA_USERS) {
-                admin.createAcls(AgentUserCreator.bindings(KafkaAcls.of(role, ""), "User:" + role))
+                admin.createAcls(KafkaUserCreator.bindings(KafkaAcls.of(role, ""), "User:" + role))
                         .all()
                         .get();
             }

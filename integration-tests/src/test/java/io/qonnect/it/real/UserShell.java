@@ -35,12 +35,7 @@ record UserShell(Path folder, Map<String, String> environment) {
         print("$ " + command);
         try {
             Path errors = Files.createTempFile(folder, "errors", ".txt");
-            ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
-                    .directory(folder.toFile())
-                    .redirectError(errors.toFile());
-            shell.environment().keySet().removeIf(name -> name.startsWith("QONNECT_") || name.startsWith("XDG_"));
-            shell.environment().putAll(environment);
-            Process process = shell.start();
+            Process process = prepare(command).redirectError(errors.toFile()).start();
             process.getOutputStream().close();
             String output = new String(process.getInputStream().readAllBytes(), UTF_8);
             int code = process.onExit().join().exitValue();
@@ -52,6 +47,18 @@ record UserShell(Path folder, Map<String, String> environment) {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    ProcessBuilder prepare(String command) {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
+        shell.environment().keySet().removeIf(name -> name.startsWith("QONNECT_") || name.startsWith("XDG_"));
+        shell.environment().putAll(environment);
+        return shell;
+    }
+
+    /** Runs a command that must end with an exit code, and returns all that it printed. */
+    String runFailing(int code, String command) {
+        return runOne(command + " 2>&1; test $? = " + code);
     }
 
     /** Prints text with the time of day, and without the tokens of invitations. */

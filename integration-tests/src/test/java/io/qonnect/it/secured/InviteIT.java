@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.kubernetes.stores.MembershipStore;
-import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.kafka.KafkaUserCreator;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.it.testbed.NeedsTools;
@@ -213,21 +213,21 @@ class InviteIT {
     @Test
     void leavesAUserItsPermissionsWhenItsNewPasswordIsTakenBack() throws Exception {
         List<AclBinding> rights =
-                AgentUserCreator.bindings(KafkaAcls.of(KafkaAcls.Role.agent, "edge-2"), "User:edge-2");
+                KafkaUserCreator.bindings(KafkaAcls.of(KafkaAcls.Role.agent, "edge-2"), "User:edge-2");
         try (var admin = federation.broker.admin()) {
             admin.createAcls(rights).all().get();
             Callable<Boolean> hasRights = () ->
                     admin.describeAcls(AclBindingFilter.ANY).values().get().containsAll(rights);
             Awaitility.await().until(hasRights);
-            AgentUserCreator creator = new AgentUserCreator(federation.broker.access(), "edge-2");
-            AgentUserCreator.Existing before = creator.requireOwnName(false);
+            KafkaUserCreator creator = KafkaUserCreator.ofAgent(federation.broker.access(), "edge-2");
+            KafkaUserCreator.Existing before = creator.requireOwnName(false);
             creator.create();
             Awaitility.await()
                     .until(() ->
                             admin.describeUserScramCredentials().users().get().contains("edge-2"));
             creator.undo(before);
             // a broker applies changes in order, so it has seen all of the undoing once it knows a later permission
-            List<AclBinding> later = AgentUserCreator.bindings(KafkaAcls.of(KafkaAcls.Role.feed, ""), "User:later");
+            List<AclBinding> later = KafkaUserCreator.bindings(KafkaAcls.of(KafkaAcls.Role.feed, ""), "User:later");
             admin.createAcls(later).all().get();
             Awaitility.await()
                     .until(() -> admin.describeAcls(AclBindingFilter.ANY)

@@ -1,6 +1,6 @@
 package io.qonnect.it.secured;
 
-import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.kafka.KafkaUserCreator;
 import io.qonnect.client.kafka.RequiredTopicCreator;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.rights.KafkaAcls;
@@ -82,7 +82,7 @@ public final class InvitingFederation implements AutoCloseable {
         broker = Broker.start("broker", folder.resolve("broker"), users, location);
         try (var admin = broker.admin()) {
             for (var user : ROLES.entrySet()) {
-                admin.createAcls(AgentUserCreator.bindings(
+                admin.createAcls(KafkaUserCreator.bindings(
                                 KafkaAcls.of(user.getValue(), READY_MADE), "User:" + user.getKey()))
                         .all()
                         .get();

@@ -2,7 +2,7 @@ package io.qonnect.it.secured;
 
 import static org.awaitility.Awaitility.await;
 
-import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.kafka.KafkaUserCreator;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.client.rights.KafkaAcls.Role;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
@@ -87,7 +87,7 @@ final class SecuredFederation implements AutoCloseable {
     }
 
     private void allow(String principal, Role role) throws InterruptedException, ExecutionException {
-        List<AclBinding> rights = AgentUserCreator.bindings(KafkaAcls.of(role, CLUSTER), principal);
+        List<AclBinding> rights = KafkaUserCreator.bindings(KafkaAcls.of(role, CLUSTER), principal);
         try (var admin = broker.admin()) {
             admin.createAcls(rights).all().get();
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -175,6 +176,48 @@ public final class TestbedImages {
             }
         }
         return parts;
+    }
+
+    /** Builds images with the names and paths of the public ones that the chart {@code qonnect} runs. Their programs are the testbed's Kafka and etcd. */
+    public Path servers(Path checkout) {
+        List<String> names = Pattern.compile("(?m)^  image: (\\S+)$")
+                .matcher(Folders.read(checkout.resolve("charts/qonnect/values.yaml")))
+                .results()
+                .map(image -> image.group(1))
+                .toList();
+        Path etcd = tools.etcd(progress);
+        String digest = new CacheKeyDigest()
+                .add(javaDigest())
+                .add(names.toString())
+                .content(etcd)
+                .content(checkout.resolve("pom.xml"))
+                .name();
+        return cache.get(
+                "servers",
+                digest,
+                archive -> cache.withTempFolder("servers", root -> {
+                    Busybox.find().copyInto(root);
+                    JavaRuntimeLinker.linkInto(root, command());
+                    new ImageRootFolder(root, command()).addProgram(etcd, "/usr/local/bin/etcd");
+                    command()
+                            .run(
+                                    root,
+                                    "cp",
+                                    "-rT",
+                                    checkout.resolve("testbed/target/lib").toString(),
+                                    Folders.create(root.resolve("opt/kafka/libs"))
+                                            .toString());
+                    Folders.write(root.resolve("logback.xml"), """
+    <configuration>
+      <appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%d %p %m%n</pattern></encoder></appender>
+      <root level="WARN"><appender-ref ref="out"/></root>
+    </configuration>
+    """);
+                    List<String> environment = List.of(
+                            "PATH=" + JavaRuntimeLinker.HOME + "/bin:/bin",
+                            "JAVA_TOOL_OPTIONS=-Dlogback.configurationFile=/logback.xml -XX:TieredStopAtLevel=1");
+                    archive().write(root, List.of(new ImageArchive.Image(names, Map.of("Env", environment))), archive);
+                }));
     }
 
     private static String javaDigest() {

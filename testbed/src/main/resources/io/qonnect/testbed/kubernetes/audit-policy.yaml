@@ -3,6 +3,9 @@ apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
 rules:
+# a test of a command that must only read uses this account
+- level: Metadata
+  users: ["system:serviceaccount:default:audited"]
 - level: None
   verbs: [get, list, watch]
 - level: None

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,14 +54,14 @@ public final class ContextCommand extends BaseCommand {
     @Option(
             names = "--use",
             paramLabel = "NAME",
-            description = "Make a login the current context, or default, which is that of `up`.")
+            description = "Make a login or an installation the current context, or default, which is that of `up`.")
     @Nullable
     String use;
 
     /**
      * A line of the list.
      *
-     * @param gateway null = the context is of {@code up}
+     * @param gateway null = the context is of {@code up} or {@code install}
      */
     record Entry(
             String name,
@@ -86,6 +87,13 @@ public final class ContextCommand extends BaseCommand {
             print(connection
                     .gateway()
                     .map(ContextCommand::describe)
+                    .or(() -> connection
+                            .installation()
+                            .map(installed -> Json.mapper()
+                                    .createObjectNode()
+                                    .put("cluster", installed.name())
+                                    .put("kubeContext", installed.cluster().name())
+                                    .put("bootstrapServers", installed.kafka().bootstrapServers())))
                     .orElseGet(() -> connection.context().content()));
         }
         if (!list) {
@@ -96,7 +104,7 @@ public final class ContextCommand extends BaseCommand {
 
     private void use(String name) {
         LoginStore logins = new LoginStore(System.getenv());
-        if (!logins.has(name) && !name.equals(FederationContext.DEFAULT_NAME)) {
+        if (!logins.has(name) && !logins.hasInstallation(name) && !name.equals(FederationContext.DEFAULT_NAME)) {
             throw RequestFailed.notAccepted(
                     "There is no login " + SafeText.quoted(name)
                             + "; `context --list` shows all. Other federations of `up` are named with --context or $QONNECT_CONTEXT.");
@@ -110,7 +118,7 @@ public final class ContextCommand extends BaseCommand {
         LoginStore logins = new LoginStore(System.getenv());
         String selected = logins.selected(null);
         List<Entry> entries = new ArrayList<>();
-        FederationContext.names(System.getenv())
+        Stream.concat(FederationContext.names(System.getenv()).stream(), logins.installations().stream())
                 .forEach(name -> entries.add(new Entry(name, name.equals(selected), null, null)));
         logins.names()
                 .forEach(name -> logins.read(name)

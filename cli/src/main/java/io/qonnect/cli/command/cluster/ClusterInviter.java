@@ -3,8 +3,9 @@ package io.qonnect.cli.command.cluster;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.Console;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.install.AgentInstaller;
 import io.qonnect.client.kafka.AgentUserCheck;
-import io.qonnect.client.kafka.AgentUserCreator;
+import io.qonnect.client.kafka.KafkaUserCreator;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.reason.Warning;
@@ -28,7 +29,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,31 +47,24 @@ final class ClusterInviter {
     private final ConnectionOptions connection;
     private final InvitationToken token;
     private final String agentServers;
-    private final @Nullable AgentUserCreator users;
+    private final @Nullable KafkaUserCreator users;
     private final Map<String, String> security;
     private final InvitationRecord.Offer offer;
     private final List<Warning> warnings = new ArrayList<>();
-    private AgentUserCreator.Existing existing = new AgentUserCreator.Existing(false, Set.of());
+    private KafkaUserCreator.Existing existing = new KafkaUserCreator.Existing(false, Set.of());
 
     private ClusterInviter(InviteOptions options, ConnectionOptions connection, String cluster) {
         this.options = options;
         this.connection = connection;
         token = options.token(cluster, connection);
-        KafkaConnectionSettings kafka = connection.kafka();
-        agentServers = Objects.requireNonNullElse(options.agentServers, kafka.bootstrapServers());
-        if (options.adminConfig != null) {
-            users = new AgentUserCreator(
-                    new KafkaConnectionSettings(
-                            kafka.bootstrapServers(),
-                            InviteOptions.portableSettings(InviteOptions.ADMIN_CONFIG, options.adminConfig)),
-                    cluster);
-            security = users.agentSettings();
-        } else {
-            users = null;
-            security = options.agentConfig == null
-                    ? withoutUser(kafka)
-                    : InviteOptions.portableSettings(InviteOptions.AGENT_CONFIG, options.agentConfig);
-        }
+        AgentInstaller.AgentAccess access = options.agentAccess(connection);
+        agentServers = access.servers();
+        users = access.administrator()
+                .map(administrator -> KafkaUserCreator.ofAgent(administrator, cluster))
+                .orElse(null);
+        security = users != null
+                ? users.settings()
+                : access.settings().isEmpty() ? withoutUser(connection.kafka()) : access.settings();
         InvitationRecord.Offer plain =
                 new InvitationRecord.Offer(options.lifetime().toSeconds(), agentServers, null);
         offer = security.isEmpty() ? plain : seal(plain);
@@ -181,7 +174,7 @@ final class ClusterInviter {
         console.data(AgentInstallLine.of(token.expiringAt(expires), options.chart, registration.connectivityOrNone()));
     }
 
-    private void createUser(AgentUserCreator creator, Console console) {
+    private void createUser(KafkaUserCreator creator, Console console) {
         creator.create();
         try {
             tryUser(true);

@@ -3,7 +3,10 @@ package io.qonnect.cli.command.cluster;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.client.RequestFailed;
+import io.qonnect.client.install.AgentInstaller;
+import io.qonnect.client.install.Installation;
 import io.qonnect.connections.kafka.KafkaClientConfigReader;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.connections.kafka.KeyStoreInliner;
 import io.qonnect.kb.invite.InvitationToken;
 import io.qonnect.kb.name.HostAndPort;
@@ -81,7 +84,7 @@ final class InviteOptions {
     @Option(
             names = "--agent-bootstrap-servers",
             paramLabel = "HOST:PORT",
-            description = "Where the invited agent reaches Kafka. Default: where this command does.")
+            description = "Where the agent reaches Kafka. Default: where this command does.")
     @Nullable
     String agentServers;
 
@@ -94,8 +97,7 @@ final class InviteOptions {
 
     @Option(
             names = "--renew",
-            description =
-                    "Invite a cluster whose agent has reported before. With --admin-config, its password changes.")
+            description = "Give a member new settings. A Kafka user that this command manages gets a new password.")
     boolean renew;
 
     @Option(
@@ -106,11 +108,16 @@ final class InviteOptions {
     String chart;
 
     /** Fails if the options contradict each other. */
-    void check() {
+    void check(boolean installsAgent) {
+        if (invite && installsAgent) {
+            throw RequestFailed.usage(
+                    "--kube-context installs the agent, and --invite leaves that to somebody else. Give one of the two.");
+        }
+        boolean setsUpAgent =
+                renew || Stream.of(adminConfig, agentConfig, agentServers).anyMatch(Objects::nonNull);
         if (!invite
-                && (renew
-                        || Stream.of(gatewayUrl, gatewayCa, adminConfig, agentConfig, agentServers, validFor, chart)
-                                .anyMatch(Objects::nonNull))) {
+                && ((setsUpAgent && !installsAgent)
+                        || Stream.of(gatewayUrl, gatewayCa, validFor, chart).anyMatch(Objects::nonNull))) {
             throw RequestFailed.usage("An option for an invitation is given. Add --invite, or leave that option out.");
         }
         if (adminConfig != null && agentConfig != null) {
@@ -123,6 +130,22 @@ final class InviteOptions {
             throw RequestFailed.usage("--agent-bootstrap-servers is " + SafeText.quoted(agentServers)
                     + "; it must be HOST:PORT, several separated by commas.");
         }
+    }
+
+    /** Returns how the agent gets to Kafka. Without an option, the administrator of an installation creates its user. */
+    AgentInstaller.AgentAccess agentAccess(ConnectionOptions connection) {
+        KafkaConnectionSettings kafka = connection.kafka();
+        String servers = Objects.requireNonNullElseGet(agentServers, connection::serversForAgents);
+        if (agentConfig != null) {
+            return new AgentInstaller.AgentAccess(
+                    servers, true, Optional.empty(), portableSettings(AGENT_CONFIG, agentConfig));
+        }
+        Optional<KafkaConnectionSettings> administrator = adminConfig == null
+                ? connection.installation().flatMap(Installation::administrator)
+                : Optional.of(new KafkaConnectionSettings(
+                        kafka.bootstrapServers(), portableSettings(ADMIN_CONFIG, adminConfig)));
+        return new AgentInstaller.AgentAccess(
+                servers, administrator.isPresent() || !kafka.security().isEmpty(), administrator, Map.of());
     }
 
     Duration lifetime() {

@@ -13,16 +13,21 @@ import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.input.ClusterRegistrationEditor;
 import io.qonnect.client.changes.operation.ReinstateCluster;
 import io.qonnect.client.changes.operation.RevokeCluster;
+import io.qonnect.client.install.Installation;
+import io.qonnect.client.kafka.KafkaUserCreator;
+import io.qonnect.client.reason.Warning;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.client.status.SentSecretList;
 import io.qonnect.client.status.progress.OperationProgress;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.client.store.ViewTopic;
 import io.qonnect.client.text.DisplayFormatter;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -82,9 +87,13 @@ public final class RevokeCommand extends BaseCommand {
         ChangeContext context = connection.change();
         FederationView before = context.view(ViewTopic.Clusters, ViewTopic.Events);
         boolean removed = ClusterRegistrationEditor.find(before, name).isRemoved();
-        var at = new RevokeCluster(name).run(context, console()::message);
+        List<Warning> whileUserExists = new ArrayList<>();
+        var at = new RevokeCluster(name).run(context, whileUserExists::add);
         console().data(name + " is revoked: " + at);
-        printPermissions();
+        if (!deleteKafkaUser()) {
+            whileUserExists.forEach(console()::message);
+            printPermissions();
+        }
         try {
             if (!removed) {
                 awaitLead(limit, confirmation(before));
@@ -121,6 +130,22 @@ public final class RevokeCommand extends BaseCommand {
                         ? OperationProgress.of(OperationProgress.Outcome.Done, List.of())
                         : new OperationProgress(
                                 OperationProgress.Outcome.Waiting, List.of("no lead has confirmed yet"), help));
+    }
+
+    /** Deletes the agent's user if {@code install} manages Kafka's users, and returns whether the user is gone. */
+    private boolean deleteKafkaUser() {
+        try {
+            Optional<KafkaConnectionSettings> administrator =
+                    connection.installation().flatMap(Installation::administrator);
+            administrator.ifPresent(access -> {
+                KafkaUserCreator.ofAgent(access, name).delete();
+                console().data("The Kafka user " + name + " is deleted.");
+            });
+            return administrator.isPresent();
+        } catch (RequestFailed failed) {
+            console().message("The Kafka user " + name + " was not deleted: " + failed.getMessage());
+            return false;
+        }
     }
 
     private void printPermissions() {
@@ -164,7 +189,9 @@ public final class RevokeCommand extends BaseCommand {
         console().data(name + " is trusted again, and cordoned: " + at);
         console()
                 .message(
-                        "Give its agent Kafka permissions, and restart the agent, so that it reports everything again.");
+                        connection.installation().isPresent()
+                                ? "Give its agent a new Kafka user with `join " + name + " --renew`."
+                                : "Give its agent Kafka permissions, and restart the agent, so that it reports everything again.");
         console().suggestNext("uncordon " + name);
     }
 }

@@ -8,6 +8,7 @@ import io.qonnect.client.keys.KeyringStore;
 import io.qonnect.client.keys.kubernetes.KubectlSecretClient;
 import io.qonnect.client.keys.kubernetes.SecretKeyringStore;
 import io.qonnect.client.keys.kubernetes.ServiceAccountSecretClient;
+import io.qonnect.client.process.Program;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -86,10 +87,7 @@ final class KeyringStoreOptions {
                     "--secret must be the name of a Secret: lower-case letters, digits, dots and hyphens.");
         }
         if (serviceAccount == null) {
-            return Optional.of(new SecretKeyringStore(
-                    new KubectlSecretClient(Stream.concat(Stream.of("kubectl"), kubectl.stream())
-                            .toList()),
-                    secret));
+            return Optional.of(new SecretKeyringStore(new KubectlSecretClient(Program.KUBECTL.with(kubectl)), secret));
         }
         if (!kubectl.isEmpty()) {
             throw RequestFailed.usage(

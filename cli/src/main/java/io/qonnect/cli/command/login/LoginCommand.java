@@ -135,7 +135,9 @@ public final class LoginCommand extends BaseCommand {
             throw RequestFailed.usage("The name of the context is " + SafeText.quoted(name)
                     + "; give --context up to 200 lower-case letters, digits, dots and hyphens.");
         }
-        if (name.equals(FederationContext.DEFAULT_NAME) || FederationContext.exists(name, environment)) {
+        if (name.equals(FederationContext.DEFAULT_NAME)
+                || FederationContext.exists(name, environment)
+                || new LoginStore(environment).hasInstallation(name)) {
             throw RequestFailed.usage(
                     "The context \"" + name + "\" is for a federation that `up` starts. Name another with --context.");
         }

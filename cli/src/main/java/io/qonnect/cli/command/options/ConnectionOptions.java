@@ -8,11 +8,13 @@ import io.qonnect.cli.console.Spinner;
 import io.qonnect.cli.remote.GatewayClient;
 import io.qonnect.cli.remote.GatewayQueries;
 import io.qonnect.cli.remote.GatewaySelector;
+import io.qonnect.cli.remote.LoginStore;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.RecordPosition;
 import io.qonnect.client.changes.operation.Operation;
 import io.qonnect.client.context.FederationContext;
+import io.qonnect.client.install.Installation;
 import io.qonnect.client.kafka.BootstrapServerProbe;
 import io.qonnect.client.kafka.RecordSender;
 import io.qonnect.client.status.sources.LatestReadings;
@@ -28,6 +30,7 @@ import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.seal.SealingStatus;
 import io.qonnect.telemetry.Traces;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,8 +47,7 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description =
-                    "A login, or a federation that `up` started (default: $QONNECT_CONTEXT, else the current one).")
+            description = "A context of `install`, `login` or `up` (default: $QONNECT_CONTEXT, else the current one).")
     @Nullable
     String context;
 
@@ -69,6 +71,24 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
     CommandSpec command;
 
     private @Nullable KafkaConnectionSettings access;
+    private @Nullable Installation installed;
+
+    /** Returns options that reach an installation, whatever the environment selects. */
+    public static ConnectionOptions of(CommandSpec command, Installation installation) {
+        ConnectionOptions options = new ConnectionOptions();
+        options.command = command;
+        options.installed = installation;
+        return options;
+    }
+
+    /** Returns the selected federation if {@code install} has set it up. */
+    public Optional<Installation> installation() {
+        if (installed == null && selectsByName() && gateway().isEmpty()) {
+            LoginStore contexts = new LoginStore(System.getenv());
+            installed = contexts.installation(contexts.selected(context)).orElse(null);
+        }
+        return Optional.ofNullable(installed);
+    }
 
     /**
      * Returns the context file that {@code qonnect up} wrote for the selected federation.
@@ -83,6 +103,10 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
                     "This command needs Kafka, so it does not run through the gateway " + gateway.address()
                             + ". Name Kafka with --bootstrap-servers, or a federation that `up` started with --context.");
         });
+        if (installation().isPresent()) {
+            throw RequestFailed.usage(
+                    "This needs a federation that `up` started, and the selected one runs in your clusters.");
+        }
         if (!isContext()) {
             throw RequestFailed.usage("Only Kafka is named, by "
                     + (bootstrapServers == null ? "$QONNECT_BOOTSTRAP_SERVERS" : "--bootstrap-servers")
@@ -116,6 +140,15 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
 
     private KafkaConnectionSettings read() {
         requireOwnMachine("a Kafka user");
+        Optional<Installation> installation = installation();
+        if (installation.isPresent()) {
+            if (kafkaConfig != null) {
+                throw RequestFailed.usage(
+                        "--kafka-config goes with --bootstrap-servers: a context of `install` has its own user.");
+            }
+            installation.get().expiryNotice(Instant.now()).ifPresent(console()::message);
+            return installation.get().connect();
+        }
         if (isContext()) {
             if (kafkaConfig != null) {
                 throw RequestFailed.usage(
@@ -140,6 +173,11 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
         return access;
     }
 
+    /** Returns the address at which agents reach Kafka. This command may reach it through a forwarded port instead. */
+    public String serversForAgents() {
+        return installation().map(Installation::kafka).orElseGet(this::kafka).bootstrapServers();
+    }
+
     /** The file of Kafka client settings that is in use; empty = none. */
     public Optional<String> configFile() {
         String fromEnvironment = isContext() ? null : System.getenv(KafkaConnectionSettings.FILE);
@@ -152,6 +190,10 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
      * servers from a flag or the environment.
      */
     public boolean isContext() {
+        return selectsByName() && installation().isEmpty();
+    }
+
+    private boolean selectsByName() {
         String fromEnvironment = System.getenv("QONNECT_BOOTSTRAP_SERVERS");
         return !isServed()
                 && bootstrapServers == null
@@ -224,7 +266,7 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
 
     /** Returns the gateway that a login or the environment selects; empty = the command uses Kafka, or runs in a gateway already. */
     public Optional<GatewayClient> gateway() {
-        return isServed()
+        return isServed() || installed != null
                 ? Optional.empty()
                 : new GatewaySelector(System.getenv()).select(context, bootstrapServers != null);
     }

@@ -24,7 +24,7 @@ class InviteOptionsTest {
 
     private static InvitationToken token(String... arguments) {
         InviteOptions options = options(arguments);
-        options.check();
+        options.check(false);
         return options.token("edge-7", new ConnectionOptions());
     }
 

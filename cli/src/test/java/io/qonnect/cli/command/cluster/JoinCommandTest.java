@@ -15,7 +15,7 @@ class JoinCommandTest {
     /** On a new Kafka, the shared topic for the registration does not exist yet. */
     @Test
     void createsSharedTopicsOnNewKafka() {
-        assertThat(JoinCommand.topics("edge-7"))
+        assertThat(MemberTopics.topics("edge-7", Map.of()))
                 .extracting(TopicSpec::name)
                 .contains(Topics.CLUSTERS, Topics.commands("edge-7"), Topics.reports("edge-7"));
     }
@@ -36,11 +36,11 @@ class JoinCommandTest {
 
     @Test
     void refusesTopicsWithWrongPartitions() {
-        assertThat(JoinCommand.malformed("edge-7", Map.of(Topics.commands("edge-7"), 1, Topics.reports("edge-7"), 3)))
+        assertThat(MemberTopics.malformed("edge-7", Map.of(Topics.commands("edge-7"), 1, Topics.reports("edge-7"), 3)))
                 .singleElement()
                 .asString()
                 .startsWith("qonnect.reports.edge-7.v1 has 3 partitions; it must have 1.");
-        assertThat(JoinCommand.malformed("edge-7", Map.of(Topics.commands("edge-7"), 1)))
+        assertThat(MemberTopics.malformed("edge-7", Map.of(Topics.commands("edge-7"), 1)))
                 .isEmpty();
     }
 

@@ -134,6 +134,10 @@ public final class UpCommand extends TestbedCommand.Up {
         if (!DnsLabel.is(name)) {
             throw RequestFailed.usage("--context is \"" + name + "\"; it must be a DNS label.");
         }
+        if (new LoginStore(System.getenv()).hasInstallation(name)) {
+            throw RequestFailed.usage(
+                    "The context \"" + name + "\" belongs to `install`. Name another with --context.");
+        }
         if (example != null) {
             if (!ExampleWorld.NAMES.contains(example)) {
                 throw RequestFailed.usage("--example is " + SafeText.quoted(example) + "; it must be "

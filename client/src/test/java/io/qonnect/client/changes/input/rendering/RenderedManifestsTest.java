@@ -170,9 +170,8 @@ class RenderedManifestsTest {
                 .isInstanceOfSatisfying(RequestFailed.class, refused -> {
                     assertThat(refused.kind()).isEqualTo(RequestFailed.Kind.NotAccepted);
                     assertThat(refused.sentences())
-                            .containsExactly(
-                                    "no-such-helm renders the chart web, and cannot be started: No such file or"
-                                            + " directory. Install it: https://example.org/install");
+                            .containsExactly("This command needs no-such-helm, which cannot be started: No such file or"
+                                    + " directory. Install it: https://example.org/install");
                 });
     }
 

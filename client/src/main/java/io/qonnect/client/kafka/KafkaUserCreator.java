@@ -38,8 +38,8 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.SecurityUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the SCRAM user of a cluster's agent, with the permissions that {@code qonnect acls agent} prints. */
-public final class AgentUserCreator {
+/** Creates and deletes a SCRAM user with the permissions of its role. */
+public final class KafkaUserCreator {
     /** The fewest iterations that Kafka accepts. More would not protect 256 random bits any better. */
     private static final int ITERATIONS = 4096;
 
@@ -51,24 +51,36 @@ public final class AgentUserCreator {
                     + "|client\\.dns\\.lookup|connections\\.max\\.idle\\.ms");
 
     private final KafkaConnectionSettings administrator;
-    private final String cluster;
+    private final String name;
+    private final List<KafkaAcls.AclRule> rules;
     private final String password;
     private final ScramMechanism mechanism;
 
-    public AgentUserCreator(KafkaConnectionSettings administrator, String cluster) {
+    public KafkaUserCreator(
+            KafkaConnectionSettings administrator, String name, String password, List<KafkaAcls.AclRule> rules) {
         this.administrator = administrator;
-        this.cluster = cluster;
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        this.password = HexFormat.of().formatHex(random);
+        this.name = name;
+        this.password = password;
+        this.rules = rules;
         boolean usesSha256 = ScramMechanism.SCRAM_SHA_256
                 .mechanismName()
                 .equals(administrator.security().get("sasl.mechanism"));
         this.mechanism = usesSha256 ? ScramMechanism.SCRAM_SHA_256 : ScramMechanism.SCRAM_SHA_512;
     }
 
-    /** Returns the agent's client settings, with the password that {@link #create} sets. */
-    public Map<String, String> agentSettings() {
+    /** Returns the creator of an agent's user, with a new password. */
+    public static KafkaUserCreator ofAgent(KafkaConnectionSettings administrator, String name) {
+        return new KafkaUserCreator(administrator, name, newPassword(), KafkaAcls.of(KafkaAcls.Role.agent, name));
+    }
+
+    public static String newPassword() {
+        byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    /** Returns the user's client settings, with the password that {@link #create} sets. */
+    public Map<String, String> settings() {
         Map<String, String> settings = new TreeMap<>(administrator.security());
         settings.keySet().removeIf(SHARED.asMatchPredicate().negate());
         boolean usesTls = administrator
@@ -80,8 +92,8 @@ public final class AgentUserCreator {
         settings.put("sasl.mechanism", mechanism.mechanismName());
         settings.put(
                 "sasl.jaas.config",
-                "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + cluster
-                        + "\" password=\"" + password + "\";");
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" + name + "\" password=\""
+                        + password + "\";");
         return settings;
     }
 
@@ -100,9 +112,8 @@ public final class AgentUserCreator {
     }
 
     private Existing requireOwnName(Admin admin, boolean isRenewal) {
-        boolean hasPassword = get(admin.describeUserScramCredentials(List.of(cluster))
-                        .users())
-                .contains(cluster);
+        boolean hasPassword =
+                get(admin.describeUserScramCredentials(List.of(name)).users()).contains(name);
         Optional<Collection<AclBinding>> held = ifAuthorizing(admin.describeAcls(new AclBindingFilter(
                         ResourcePatternFilter.ANY,
                         new AccessControlEntryFilter(principal(), null, AclOperation.ANY, AclPermissionType.ANY)))
@@ -110,7 +121,7 @@ public final class AgentUserCreator {
         boolean isForeign = held.map(rights -> !rights().containsAll(rights) || (hasPassword && rights.isEmpty()))
                 .orElse(hasPassword && !isRenewal);
         if (isForeign) {
-            throw RequestFailed.notAccepted("Kafka has a user " + cluster + " already, "
+            throw RequestFailed.notAccepted("Kafka has a user " + name + " already, "
                     + (held.isPresent()
                             ? "whose permissions are not those of this cluster's agent. Choose"
                             : "which may be somebody else's. Add --renew if it is the agent's, or choose")
@@ -124,23 +135,42 @@ public final class AgentUserCreator {
 
     /** Grants the permissions and sets the password. The permissions come first, as they mark the user as the agent's. */
     public void create() {
+        createAll(administrator, List.of(this));
+    }
+
+    /** Creates several users over one connection. */
+    public static void createAll(KafkaConnectionSettings administrator, List<KafkaUserCreator> users) {
         try (Admin admin = AgentUserCheck.open(administrator)) {
-            var unused = ifAuthorizing(admin.createAcls(rights()).all());
-            get(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
-                            cluster, new ScramCredentialInfo(mechanism, ITERATIONS), password)))
-                    .all());
+            users.forEach(user -> user.createWith(admin));
         }
+    }
+
+    private void createWith(Admin admin) {
+        var unused = ifAuthorizing(admin.createAcls(rights()).all());
+        get(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                        name, new ScramCredentialInfo(mechanism, ITERATIONS), password)))
+                .all());
+    }
+
+    /** Deletes what exists of the user. Open connections outlast a password, but lose their permissions at once. */
+    public void delete() {
+        boolean hasPassword = requireOwnName(true).hasPassword();
+        remove(hasPassword, Set.of());
     }
 
     /** Takes back what {@link #create} has added. A password that was replaced cannot come back. */
     public void undo(Existing before) {
+        remove(!before.hasPassword(), before.rights());
+    }
+
+    private void remove(boolean withPassword, Set<AclBinding> kept) {
         try (Admin admin = AgentUserCheck.open(administrator)) {
-            if (!before.hasPassword()) {
-                get(admin.alterUserScramCredentials(List.of(new UserScramCredentialDeletion(cluster, mechanism)))
+            if (withPassword) {
+                get(admin.alterUserScramCredentials(List.of(new UserScramCredentialDeletion(name, mechanism)))
                         .all());
             }
             List<AclBindingFilter> added = rights().stream()
-                    .filter(right -> !before.rights().contains(right))
+                    .filter(right -> !kept.contains(right))
                     .map(AclBinding::toFilter)
                     .toList();
             if (!added.isEmpty()) {
@@ -150,11 +180,11 @@ public final class AgentUserCreator {
     }
 
     private String principal() {
-        return "User:" + cluster;
+        return "User:" + name;
     }
 
     private List<AclBinding> rights() {
-        return bindings(KafkaAcls.of(KafkaAcls.Role.agent, cluster), principal());
+        return bindings(rules, principal());
     }
 
     /** Returns the rules of a role as Kafka's administration client takes them. */
@@ -205,7 +235,7 @@ public final class AgentUserCreator {
                 : cause instanceof AuthenticationException
                         ? "Correct the file of --admin-config."
                         : "If this Kafka manages its users elsewhere, create the user there and name its settings with --agent-config.";
-        String why = "Kafka at " + administrator.bootstrapServers() + " did not set up the user " + cluster + " ("
+        String why = "Kafka at " + administrator.bootstrapServers() + " did not set up the user " + name + " ("
                 + AgentUserCheck.reason(cause) + "). " + remedy + " Running the same again is safe.";
         return cause instanceof org.apache.kafka.common.errors.TimeoutException
                 ? RequestFailed.unknown(why)
