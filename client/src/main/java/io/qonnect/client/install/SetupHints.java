@@ -1,7 +1,6 @@
 package io.qonnect.client.install;
 
 import io.qonnect.client.SuggestedCommandFormatter;
-import io.qonnect.client.changes.input.ClusterRegistrationEditor;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
@@ -12,7 +11,6 @@ import io.qonnect.kb.link.ConnectivityDriverType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what a new member still lacks, each with the command that adds it. */
@@ -23,7 +21,7 @@ public final class SetupHints {
     public static List<String> of(
             ClusterRegistration member, ClusterProfile profile, SuggestedCommandFormatter commands, String again) {
         List<String> lines = new ArrayList<>();
-        String set = "  " + commands.of("set cluster " + member.name());
+
         List<NodePool> pools = profile.pools().isEmpty() ? List.of(NodePool.ofAllNodes(profile)) : profile.pools();
         boolean hasOnePrice = hasPrice(profile.facts()) && pools.stream().noneMatch(pool -> hasPrice(pool.facts()));
         List<String> unpriced = pools.stream()
@@ -34,14 +32,12 @@ public final class SetupHints {
                 .toList();
         if (!unpriced.isEmpty()) {
             lines.add("Cost is unknown in " + member.name() + ". Give the price of a node:");
-            lines.add(set
-                    + unpriced.stream()
-                            .map(key -> " " + ClusterRegistrationEditor.PRICE + key + "='AMOUNT USD/h'")
-                            .collect(Collectors.joining()));
+            unpriced.forEach(key -> lines.add(
+                    "  " + commands.of("set cluster " + member.name() + " price/" + key + "='AMOUNT USD/h'")));
         }
         if (!member.addsNodes()) {
             lines.add("Only the present nodes count as room. If an autoscaler adds more, say how far:");
-            lines.add(set + " max-cpu=CORES max-memory=SIZEGi");
+            lines.add("  " + commands.of("set cluster " + member.name() + " max-cpu=CORES max-memory=AMOUNT"));
         }
         if (member.connectivityOrNone().effectiveDriver() == ConnectivityDriverType.VALUES) {
             lines.add("Components in other clusters cannot call those in " + member.name()
