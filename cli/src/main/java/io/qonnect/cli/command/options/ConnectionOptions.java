@@ -83,9 +83,11 @@ public final class ConnectionOptions implements KafkaFederationAccess.Brokers {
 
     /** Returns the selected federation if {@code install} has set it up. */
     public Optional<Installation> installation() {
-        if (installed == null && selectsByName() && gateway().isEmpty()) {
+        if (installed == null && selectsByName()) {
             LoginStore contexts = new LoginStore(System.getenv());
-            installed = contexts.installation(contexts.selected(context)).orElse(null);
+            installed = contexts.installation(contexts.selected(context))
+                    .filter(found -> gateway().isEmpty())
+                    .orElse(null);
         }
         return Optional.ofNullable(installed);
     }
