@@ -70,8 +70,9 @@ class ChartIT {
             fleet.delete(app.name());
             fleet.awaitNothingLeft(app.name());
             assertThat(agent.alive()).isTrue();
+        } finally {
+            fleet.federation().agent(CLUSTER).restart();
         }
-        fleet.federation().agent(CLUSTER).restart();
 
         Chart.AGENT.upgrade("edge", namespace, member.kubeconfig(), Map.of("watchdog.enabled", "true"));
         awaitAvailable(namespace, "qonnect-watchdog");

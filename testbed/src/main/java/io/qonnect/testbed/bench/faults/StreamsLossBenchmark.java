@@ -9,7 +9,6 @@ import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.bench.BenchmarkReportFactory;
 import io.qonnect.testbed.bench.BenchmarkTarget;
 import io.qonnect.testbed.bench.MeasurementConditions;
-import io.qonnect.testbed.bench.RepeatingTaskThread;
 import io.qonnect.testbed.bench.TopicReader;
 import io.qonnect.testbed.bench.load.SmallAppWorkload;
 import io.qonnect.testbed.bench.load.SpecSender;
@@ -32,14 +31,13 @@ import org.apache.kafka.common.utils.Utils;
  */
 public final class StreamsLossBenchmark {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int EVERY_MILLIS = 100;
 
     private final BenchmarkTarget target;
     private final BenchmarkFaultInjector faults;
     private final Consumer<String> progressLog;
     private final SmallAppWorkload smallApps = SmallAppWorkload.fresh(1);
     private final int partitionCount;
-    private volatile long generation;
+    private int round;
 
     public StreamsLossBenchmark(BenchmarkTarget target, BenchmarkFaultInjector faults, Consumer<String> progressLog) {
         this.target = target;
@@ -60,24 +58,19 @@ public final class StreamsLossBenchmark {
         try (MeasurementConditions conditions = MeasurementConditions.of(target, progressLog);
                 TopicReader tail =
                         new TopicReader(target.bootstrapServers(), Topics.SCORE_SHEETS, partitionCount, false);
-                SpecSender specs = new SpecSender(target.bootstrapServers());
-                RepeatingTaskThread ticker = new RepeatingTaskThread(EVERY_MILLIS, iteration -> {
-                    for (int app : apps) {
-                        generation = specs.put(smallApps.key(app), smallApps.spec(app, iteration));
-                    }
-                })) {
-            awaitScored(tail, ticker, 0);
+                SpecSender specs = new SpecSender(target.bootstrapServers())) {
+            awaitScored(tail, publishRound(specs, apps));
             for (int run = 0; run < runs; run++) {
                 String victim = faults.streams().get(run % faults.streams().size());
-                long after = generation + apps.size();
+
                 long startNanos = System.nanoTime();
                 faults.kill(victim);
-                nanos.add(awaitScored(tail, ticker, after) - startNanos);
+                nanos.add(awaitScored(tail, publishRound(specs, apps)) - startNanos);
                 progressLog.accept("run " + (run + 1) + ": " + nanos.get(run) / 1_000_000 + " ms without " + victim);
                 faults.restart(victim);
-                awaitScored(tail, ticker, generation);
+                awaitScored(tail, publishRound(specs, apps));
             }
-            ticker.stop();
+
             for (int app : apps) {
                 specs.put(smallApps.key(app), null);
             }
@@ -87,6 +80,16 @@ public final class StreamsLossBenchmark {
                     nanos,
                     conditions);
         }
+    }
+
+    /** Changes each application once, and returns the first new generation. A steady load would pile up on a slow machine, and the backlog would be measured. */
+    private long publishRound(SpecSender specs, List<Integer> apps) throws InterruptedException {
+        round++;
+        long first = Long.MAX_VALUE;
+        for (int app : apps) {
+            first = Math.min(first, specs.put(smallApps.key(app), smallApps.spec(app, round)));
+        }
+        return first;
     }
 
     private List<Integer> onePerPartition() {
@@ -103,21 +106,21 @@ public final class StreamsLossBenchmark {
     }
 
     /**
-     * Waits until every partition has cluster scores for a spec generation above the given one. Returns the time at
+     * Waits until every partition has cluster scores for a spec generation of at least the given one. Returns the time at
      * which the last of them arrived.
      */
-    private long awaitScored(TopicReader tail, RepeatingTaskThread ticker, long above) {
+    private long awaitScored(TopicReader tail, long first) {
         Set<Integer> partitions = new HashSet<>();
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (partitions.size() < partitionCount) {
-            ticker.check();
+
             if (System.nanoTime() - end > 0) {
                 throw new MeasurementFailedException("partitions with a new sheet after 60 s: " + partitions);
             }
             tail.poll(Duration.ofMillis(50), record -> {
                 if (record.value() != null) {
                     Json.tryRead(record.value(), ScoreSheet.class)
-                            .filter(s -> s.generation() > above)
+                            .filter(s -> s.generation() >= first)
                             .filter(s -> s.application().namespace().equals(smallApps.prefix()))
                             .ifPresent(s -> partitions.add(record.partition()));
                 }
