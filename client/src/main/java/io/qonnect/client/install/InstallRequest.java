@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * What a user asks of {@code install} or {@code join}.
+ * The arguments of {@code install} or {@code join}.
  *
  * @param name the cluster's name in the federation
  * @param values the chart's values that the options give
@@ -19,7 +19,7 @@ public record InstallRequest(
         Set<Renewal> renewals,
         Duration timeout,
         Consumer<String> progress) {
-    /** What is to be replaced although it still works. */
+    /** A credential that is to be replaced although it still works. */
     public enum Renewal {
         certificate,
         passwords

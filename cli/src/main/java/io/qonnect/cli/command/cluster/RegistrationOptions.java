@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code install} and {@code join} declare of a cluster. */
+/** The options with which {@code install} and {@code join} describe a cluster. */
 final class RegistrationOptions {
     @Option(names = "--region", paramLabel = "REGION", description = "Where it is, as free text.")
     @Nullable

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param saved what the moves save together; an amount is negative if they raise it
  */
 public record ScanReport(Goal goal, EstimatedConsumption total, EstimatedConsumption saved, List<Row> rows) {
-    /** What makes one cluster better than another. */
+    /** The amount by which clusters are ranked. */
     public enum Goal {
         cost,
         carbon

@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a scan keeps of one cluster. Pods are summed as they arrive, so that their number hardly matters for memory. */
+/** The nodes and workloads of one cluster. Pods are summed as they arrive, so that their number hardly matters for memory. */
 public final class ScannedCluster {
     private final String name;
     private final List<NodeView> nodes = new ArrayList<>();
