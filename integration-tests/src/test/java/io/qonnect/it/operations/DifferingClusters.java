@@ -103,7 +103,7 @@ final class DifferingClusters {
                         store,
                         ExternalToolProvider.ofUser().kubernetes(ProgressListener.SILENT),
                         folder.resolve(name),
-                        KubeOptions.TEST),
+                        KubeOptions.TEST.withAudit()),
                 Tier.cloud);
     }
 

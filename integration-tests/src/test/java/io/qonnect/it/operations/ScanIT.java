@@ -2,14 +2,13 @@ package io.qonnect.it.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.document.StrictDocumentParser;
 import io.qonnect.it.testbed.NeedsTools;
 import io.qonnect.kb.cluster.NodeLabels;
-import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;
-import io.qonnect.testbed.NodeSpec;
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.federation.ClusterKind;
 import io.qonnect.testbed.federation.Distribution;
@@ -17,7 +16,6 @@ import io.qonnect.testbed.federation.Federation;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.KubeCluster;
 import io.qonnect.testbed.kubernetes.KubeOptions;
-import io.qonnect.testbed.tools.ExternalToolProvider;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Scans real control planes with GPU, spot and ordinary nodes. Time and memory are only printed. */
+/** Scans the {@link DifferingClusters}, with GPU, spot and ordinary nodes added. Time and memory are only printed. */
 @NeedsTools
 @Tag("slow")
 class ScanIT {
@@ -46,22 +44,26 @@ class ScanIT {
             "model",
             "tolerations: [{operator: Exists}], " + POD.formatted("cpu: 1, memory: 2Gi, nvidia.com/gpu: 1"));
     private static final Map<String, Double> PRICES =
-            Map.of("m5.xlarge", 0.2, "m5.xlarge/spot", 0.07, "g5.12xlarge", 5.0);
+            Map.of("m5.xlarge", 0.2, "m5.xlarge/spot", 0.07, "g5.12xlarge", 5.0, "t3.small", 0.02, "k3s", 0.05);
 
     @TempDir
     Path folder;
 
     @Test
     void readsOnlyAndAgreesWithWhatIf() throws IOException {
+        assumeTrue(DifferingClusters.isBuilt() || System.getenv("CI") != null, "run .ci/differing-clusters first");
         try (Federation federation = Federation.start(
                 Operator.simulated(folder, 1)
                         .withClusterKind(ClusterKind.kube)
+                        .withKube(KubeOptions.TEST.withAudit())
                         .withoutAgents()
                         .withCloudEstimates(true),
                 Distribution.find(),
                 ProgressListener.SILENT)) {
-            KubeCluster dear = start(federation, "dear", 1, "eu-central-1");
-            KubeCluster cheap = start(federation, "cheap", 2, "eu-north-1");
+            new DifferingClusters(federation, folder);
+            KubeCluster dear = addNodes(federation, DifferingClusters.K3S, "eu-central-1");
+            KubeCluster cheap = addNodes(federation, DifferingClusters.EKS, "eu-north-1");
+            List<KubeCluster> clusters = List.of(dear, cheap, (KubeCluster) federation.member(DifferingClusters.FULL));
             for (Map.Entry<String, String> pod : PODS.entrySet()) {
                 Path file = Files.writeString(
                         folder.resolve(pod.getKey() + ".yaml"),
@@ -71,16 +73,16 @@ class ScanIT {
                         "kubectl create ns %1$s; kubectl label ns %1$s qonnect.io/applications=allowed; kubectl -n %1$s apply -f %2$s"
                                 .formatted(pod.getKey(), file));
             }
-            Path kubeconfig = auditedKubeconfig(List.of(dear, cheap));
+            Path kubeconfig = auditedKubeconfig(clusters);
             Path prices = folder.resolve("prices.yaml");
             Shell.run(kubeconfig, "./qonnect scan --prices " + prices);
             assertThat(prices).content().contains(PRICES.keySet());
-            Files.write(prices, Json.bytes(Map.of("dear", prices(2), "cheap", prices(1))));
+            Files.write(prices, Json.bytes(Map.of(dear.name(), prices(2), cheap.name(), prices(1))));
             System.out.println(Shell.run(kubeconfig, "./qonnect scan --prices " + prices));
             JsonNode scan = parse(Shell.run(kubeconfig, "./qonnect scan -o json --prices " + prices));
 
             assertThat(scan.toString()).doesNotContain("hush");
-            for (KubeCluster cluster : List.of(dear, cheap)) {
+            for (KubeCluster cluster : clusters) {
                 assertThat(requests(cluster))
                         .containsOnly(
                                 "list nodes",
@@ -96,28 +98,9 @@ class ScanIT {
         }
     }
 
-    private KubeCluster start(Federation federation, String name, int index, String region) {
-        NodeSpec node = new NodeSpec(
-                "plain",
-                "4",
-                "16Gi",
-                "10Gi",
-                Map.of(
-                        NodeLabels.INSTANCE_TYPE,
-                        "m5.xlarge",
-                        NodeLabels.REGION,
-                        region,
-                        "eks.amazonaws.com/capacityType",
-                        "ON_DEMAND"));
-        KubeCluster cluster = KubeCluster.start(
-                name,
-                index,
-                node,
-                federation.membersEtcd().endpoint(),
-                ExternalToolProvider.ofUser().kubernetes(ProgressListener.SILENT),
-                folder.resolve(name),
-                KubeOptions.TEST.withAudit());
-        federation.join(cluster, Tier.cloud);
+    private KubeCluster addNodes(Federation federation, String name, String region) {
+        KubeCluster cluster = (KubeCluster) federation.member(name);
+        Shell.run(cluster.kubeconfig(), "kubectl label nodes --all " + NodeLabels.REGION + "=" + region);
         String other =
                 "{metadata: {name: %s, labels: {topology.kubernetes.io/region: %s, node.kubernetes.io/instance-type: %s, eks.amazonaws.com/capacityType: %s}}, spec: {%s}, status: {allocatable: {pods: 110, %s}}}";
         cluster.view()
@@ -136,6 +119,11 @@ class ScanIT {
                                 "ON_DEMAND",
                                 "taints: [{key: ml, effect: NoSchedule}]",
                                 "cpu: 48, memory: 192Gi, nvidia.com/gpu: 4")));
+        cluster.view()
+                .create(
+                        ApiResource.NODES,
+                        null,
+                        parse(other.formatted("plain", region, "m5.xlarge", "ON_DEMAND", "", "cpu: 4, memory: 16Gi")));
         Operator.eventually(() -> assertThat(cluster.view().list(ApiResource.NODES, null, null))
                 .noneMatch(one -> one.path("spec").toString().contains("not-ready")));
         return cluster;
@@ -170,13 +158,13 @@ class ScanIT {
 
     private void assertWhatIfAgrees(Federation federation, JsonNode scan) {
         Operator operator = new Operator(federation.bootstrapServers());
-        Map.of("dear", 2, "cheap", 1).forEach((cluster, factor) -> {
-            federation.startSuccessor("agent-" + cluster, Distribution.find(), Map.of());
-            prices(factor)
-                    .forEach((type, price) -> operator.run("set", "cluster", cluster, "price/" + type + "=" + price));
-        });
-        operator.awaitClusters(2);
-        List<String> question = new ArrayList<>(List.of("whatif", "--drain", "dear", "-o", "json"));
+        Map.of(DifferingClusters.K3S, 2, DifferingClusters.EKS, 1)
+                .forEach((cluster, factor) -> prices(factor)
+                        .forEach((type, price) ->
+                                operator.run("set", "cluster", cluster, "price/" + type + "=" + price)));
+        operator.run("set", "cluster", DifferingClusters.FULL, "price=1000 USD/h");
+        operator.awaitClusters(3);
+        List<String> question = new ArrayList<>(List.of("whatif", "--drain", DifferingClusters.K3S, "-o", "json"));
         for (String name : PODS.keySet()) {
             operator.run(
                     "publish",
@@ -186,7 +174,7 @@ class ScanIT {
                     name,
                     "--adopt",
                     "--cluster",
-                    "dear",
+                    DifferingClusters.K3S,
                     "--weight",
                     "cost=1",
                     "--wait");
@@ -227,7 +215,7 @@ class ScanIT {
                                 "./qonnect scan >" + output
                                         + " & while now=$(grep -s VmHWM /proc/$!/status); do peak=$now; sleep 0.1; done; wait $!; echo $SECONDS s, $peak, load $(cat /proc/loadavg)")
                         .strip());
-        assertThat(output).content().contains("A month of " + (to / 10 + 1 + PODS.size()) + " workloads");
+        assertThat(output).content().contains("A month of " + (to / 10 + 2 + PODS.size()) + " workloads");
     }
 
     private static JsonNode parse(String text) {

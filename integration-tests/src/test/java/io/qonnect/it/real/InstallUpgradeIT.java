@@ -45,7 +45,7 @@ class InstallUpgradeIT {
                             TestbedImages.CONTROL, control.tag(), TestbedImages.AGENT, agent.tag(), kubectl(FIRST)));
             List<String> pods = site.pods("hello");
 
-            site.shell.run(site.install("local") + " --node-port");
+            site.shell.run(site.install("local") + " --node-port --registry " + InstalledArtifacts.REGISTRY);
             site.shell.run(join("dublin"));
             Awaitility.await()
                     .during(Duration.ofSeconds(20))

@@ -25,7 +25,7 @@ record InstalledArtifacts(
         Path agentImage,
         Path moverImage) {
     /** The registry that a release must have been built for. No node asks it, since they all have the images. */
-    private static final String REGISTRY = "registry.example.org";
+    static final String REGISTRY = "registry.example.org";
 
     /** Returns the release in the folder that {@code qonnect.artifacts} names, or else the checkout. */
     static InstalledArtifacts find(Path folder) {
