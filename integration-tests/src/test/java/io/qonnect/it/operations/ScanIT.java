@@ -185,14 +185,22 @@ class ScanIT {
         assertThat(answer.path("moves").findValuesAsText("to"))
                 .hasSize(PODS.size())
                 .isEqualTo(scan.findValuesAsText("other"));
-        for (String unit : List.of("/money/USD", "/grams")) {
-            double total = scan.at("/total" + unit).asDouble();
-            Map.of("/before", total, "/after", total - scan.at("/saved" + unit).asDouble())
-                    .forEach(
-                            (when, monthly) -> assertThat(answer.at(when + unit).asDouble() * 730)
-                                    .as(when + unit)
-                                    .isPositive()
-                                    .isCloseTo(monthly, withinPercentage(2)));
+        List<JsonNode> adopted = scan.path("rows")
+                .valueStream()
+                .filter(row -> PODS.containsKey(row.path("name").asText()))
+                .toList();
+        // K3s' instance type names no provider, so neither command knows the carbon there
+        for (String unit : List.of("/money/USD", "/wattHours", "/grams")) {
+            assertThat(answer.at("/after" + unit).asDouble()).isPositive();
+            Map.of("/before", "/here", "/after", "/there")
+                    .forEach((when, where) -> assertThat(answer.at(when + unit).asDouble() * 730)
+                            .as(when + unit)
+                            .isCloseTo(
+                                    adopted.stream()
+                                            .mapToDouble(
+                                                    row -> row.at(where + unit).asDouble())
+                                            .sum(),
+                                    withinPercentage(2)));
         }
     }
 
