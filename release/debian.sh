@@ -8,6 +8,8 @@ base_packages=(busybox libc6 libgcc-s1 libstdc++6 zlib1g)
 # Camel and Kafka need most of java.se, and jdk.unsupported.
 java_modules=java.se,jdk.charsets,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth
 java_modules+=,jdk.security.jgss,jdk.unsupported,jdk.zipfs
+# Java searches the class path for each of its security providers that is missing, and would load all of Bouncy Castle on the way.
+java_modules+=,java.smartcardio,jdk.crypto.cryptoki
 
 # Runs apt-get for an architecture, with a state of its own.
 apt_for() {
