@@ -54,7 +54,7 @@ public final class RequiredTopicCreator {
         }
     }
 
-    private static Admin open(KafkaConnectionSettings kafka, Map<String, Object> config) {
+    static Admin open(KafkaConnectionSettings kafka, Map<String, Object> config) {
         try {
             return Admin.create(kafka.client(config));
         } catch (KafkaException e) {

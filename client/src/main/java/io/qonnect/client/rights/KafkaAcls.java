@@ -99,6 +99,11 @@ public final class KafkaAcls {
             case operator ->
                 observer(
                         topics("`join` makes the topics of a cluster, and on a new Kafka all others.", ALL, "Create"),
+                        topics(
+                                "`remove --delete-topics` deletes the commands of a cluster.",
+                                Topics.COMMANDS_PREFIX,
+                                "Delete"),
+                        topics("It deletes the reports too.", Topics.REPORTS_PREFIX, "Delete"),
                         WISHES,
                         MEMBERS,
                         ORDERS,

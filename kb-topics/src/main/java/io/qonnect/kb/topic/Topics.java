@@ -83,14 +83,17 @@ public final class Topics {
 
     private static final int MIB = 1024 * 1024;
 
+    public static final String REPORTS_PREFIX = "qonnect.reports.";
+    public static final String COMMANDS_PREFIX = "qonnect.commands.";
+
     private Topics() {}
 
     public static String reports(String cluster) {
-        return "qonnect.reports." + DnsLabel.require("cluster", cluster) + ".v1";
+        return REPORTS_PREFIX + DnsLabel.require("cluster", cluster) + ".v1";
     }
 
     public static String commands(String cluster) {
-        return "qonnect.commands." + DnsLabel.require("cluster", cluster) + ".v1";
+        return COMMANDS_PREFIX + DnsLabel.require("cluster", cluster) + ".v1";
     }
 
     /** Whether processes start without this topic. Each such topic serves one feature, as {@link #BASELINES} serves {@code rollout}. */

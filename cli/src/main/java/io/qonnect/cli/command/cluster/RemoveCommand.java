@@ -9,8 +9,11 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.operation.RemoveCluster;
+import io.qonnect.client.kafka.ClusterTopicDeleter;
 import io.qonnect.client.status.progress.ClusterDrainStatus;
 import io.qonnect.client.status.progress.OperationProgress;
+import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.ViewTopic;
 import io.qonnect.kb.topic.TopicSpec;
 import io.qonnect.kb.topic.Topics;
 import java.io.BufferedReader;
@@ -43,6 +46,11 @@ public final class RemoveCommand extends BaseCommand {
     @Option(names = "--forget", description = "Give up the cluster's copies and data.")
     boolean forget;
 
+    @Option(
+            names = "--delete-topics",
+            description = "Delete its three Kafka topics too, also if it was removed earlier.")
+    boolean deleteTopics;
+
     @Option(names = "--yes-i-mean", paramLabel = "NAME", description = "Confirm without a prompt.")
     @Nullable
     String confirmedName;
@@ -60,6 +68,9 @@ public final class RemoveCommand extends BaseCommand {
     @Override
     public Integer call() {
         Duration limit = ArgumentParser.parseDuration("--timeout", timeout);
+        if (deleteTopics && !connection.view(ViewTopic.Clusters).clusters().containsKey(name)) {
+            return deleteTopicsOfFormerMember();
+        }
         RemoveCluster remove = new RemoveCluster(name, forget);
         ClusterDrainStatus left =
                 confirmed(() -> remove.prepare(connection.change()).change());
@@ -77,15 +88,36 @@ public final class RemoveCommand extends BaseCommand {
         var at = remove.send(context, left);
         if (remove.staysRevoked(context)) {
             console().data(name + " is removed, and its name stays revoked: " + at);
+            if (deleteTopics) {
+                return deleteTopics();
+            }
             console().message("Its last commands stay in " + Topics.commands(name) + " until you delete that topic.");
             return ExitCode.OK;
         }
 
         console().data(name + " is removed: " + at);
+        if (deleteTopics) {
+            console().message("Stop its agent.");
+            return deleteTopics();
+        }
         console()
                 .message("Stop its agent. Its topics stay: "
                         + Topics.ofCluster(name).stream().map(TopicSpec::name).collect(Collectors.joining(", ")) + ".");
         console().suggestNext("get clusters");
+        return ExitCode.OK;
+    }
+
+    /** Refuses while the lead has copies there, as it has when a registration is unreadable or was deleted by hand. */
+    private int deleteTopicsOfFormerMember() {
+        FederationView view = connection.view(ViewTopic.Clusters, ViewTopic.Decisions, ViewTopic.Profiles);
+        new RemoveCluster(name, false)
+                .requireRemovable(ClusterDrainStatus.of(view, name), console().commands());
+        return deleteTopics();
+    }
+
+    private int deleteTopics() {
+        List<String> deleted = ClusterTopicDeleter.delete(connection.kafka(), name);
+        console().data(deleted.isEmpty() ? name + " has no topics." : "Deleted: " + String.join(", ", deleted));
         return ExitCode.OK;
     }
 

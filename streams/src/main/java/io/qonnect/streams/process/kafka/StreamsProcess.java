@@ -129,6 +129,10 @@ public final class StreamsProcess implements AutoCloseable {
      */
     public static KafkaStreams withFailureHandlers(String id, KafkaStreams streams, ReadyFileUpdater readiness) {
         streams.setUncaughtExceptionHandler(e -> {
+            if (isCommitOfDeletedTopic(e)) {
+                LOG.info("A stream thread is replaced, because the topic of a cluster was deleted application={}", id);
+                return StreamThreadExceptionResponse.REPLACE_THREAD;
+            }
             AuthFailureExplainer.of(e)
                     .ifPresentOrElse(
                             why -> LOG.error("A Kafka Streams application failed application={} reason={}", id, why),
@@ -143,6 +147,12 @@ public final class StreamsProcess implements AutoCloseable {
             }
         });
         return streams;
+    }
+
+    /** Whether a task has failed to commit the offset that Kafka Streams still keeps for a deleted topic of reports. A new task has no such offset. */
+    private static boolean isCommitOfDeletedTopic(Throwable failure) {
+        return failure.getCause() instanceof IllegalStateException cause
+                && String.valueOf(cause.getMessage()).startsWith("Partition " + Topics.REPORTS_PREFIX);
     }
 
     /**
