@@ -38,6 +38,10 @@ claimRetention: ""
 # restarts or a control plane is upgraded. Empty: a silent API server counts like a silent agent.
 apiPatience: ""
 
+# For a site on a metered line: the interval of heartbeats, fetches and probes, up to 2m, such as 60s. Commands still arrive at once.
+# The cluster counts as lost after ten intervals. Empty: a heartbeat every second.
+heartbeatInterval: ""
+
 # This cluster's names for what manifests name. Among classes, the key `_default` stands for manifests that name none.
 map:
   # Such as `{fast: gp3, _default: gp3}`.

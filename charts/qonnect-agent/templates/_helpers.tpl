@@ -33,6 +33,9 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- if not .Values.image.repository }}
 {{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/installing.md), and add: --set image.repository=REGISTRY/qonnect-agent" }}
 {{- end }}
+{{- if and .Values.heartbeatInterval .Values.watchdog.enabled }}
+{{- $missing = append $missing "heartbeatInterval and watchdog.enabled are both set, but a watchdog needs a heartbeat every second. Remove one of them" }}
+{{- end }}
 {{- if $missing }}
 {{- /* As a part of another chart, this chart has its values under its name. */}}
 {{- $prefix := ternary (printf "%s." .Chart.Name) "" (contains "/charts/" .Template.BasePath) }}

@@ -64,6 +64,9 @@ spec:
             - {name: QONNECT_MAP_{{ snakecase $kind | upper }}, value: {{ join "," . | quote }}}
             {{- end }}
             {{- end }}
+            {{- with .Values.heartbeatInterval }}
+            - {name: QONNECT_HEARTBEAT_INTERVAL, value: {{ . | quote }}}
+            {{- end }}
             {{- with .Values.apiPatience }}
             - {name: QONNECT_API_PATIENCE, value: {{ . | quote }}}
             {{- end }}

@@ -1,6 +1,7 @@
 package io.qonnect.agent;
 
 import io.qonnect.agent.inventory.AppInventory;
+import io.qonnect.agent.kafka.AgentKafkaSettings;
 import io.qonnect.agent.kafka.CommandOpener;
 import io.qonnect.agent.kafka.CommandReader;
 import io.qonnect.agent.kafka.CommandTracer;
@@ -87,6 +88,7 @@ final class Agent implements AutoCloseable {
     private final FenceLeaseClient fencing;
     private final WatchdogDetector watchdog;
     private final HeartbeatTimer heartbeatTimer;
+    private final HeartbeatPacer pacer = new HeartbeatPacer();
     private final ReadyFile ready;
     private final ReportProducer reports;
     private final AgentLoop loop;
@@ -120,10 +122,12 @@ final class Agent implements AutoCloseable {
         this.monitor = new ActiveAgentMonitor(clients, incarnation, fencing, this::stepDown, this::onClusterRestored);
         this.watchdog = new WatchdogDetector(fencing, settings.heartbeat(), closed);
         this.heartbeatTimer = new HeartbeatTimer(threads, this::sendHeartbeat);
+
+        AgentKafkaSettings kafka =
+                new AgentKafkaSettings(settings.kafka(), settings.cluster(), settings.quietInterval());
         this.ready = new ReadyFile(settings.readyFile());
         CommandTracer traces = new CommandTracer();
-        this.reports = new ReportProducer(
-                settings.kafka(), settings.cluster(), incarnation, this::onHeartbeatAcknowledged, traces);
+        this.reports = new ReportProducer(kafka, incarnation, this::onHeartbeatAcknowledged, traces);
         OwnershipLabeler labels = new OwnershipLabeler(settings.systemId());
         ComponentReconciler reconciler = new ComponentReconciler(
                 api,
@@ -142,6 +146,7 @@ final class Agent implements AutoCloseable {
         new KubeEventReader(clients.calls(), threads, loop).start();
         this.links = new ClusterLinkTaskRunner(
                 settings.cluster(),
+                settings.quietInterval(),
                 metrics,
                 clients,
                 threads,
@@ -159,8 +164,7 @@ final class Agent implements AutoCloseable {
                 new CommandOpener(settings.cluster(), command -> threads.runInLoop(() -> loop.onCommand(command)));
         this.keyLoader = new AgentKeyLoader(new AgentKeyStore(clients.calls()), opener);
         this.commands = new CommandReader(
-                settings.kafka(),
-                settings.cluster(),
+                kafka,
                 opener::accept,
                 links,
                 (namespace, policy) -> threads.runInLoop(() -> loop.quotas().onPolicy(namespace, policy)),
@@ -182,6 +186,7 @@ final class Agent implements AutoCloseable {
     private void onHeartbeatAcknowledged(long sequence, long sentNanos) {
         fencing.acknowledged(sequence, sentNanos);
         metrics.heartbeatAcknowledged();
+        pacer.onAcknowledged(sentNanos, System.nanoTime());
         firstAcknowledgement.countDown();
     }
 
@@ -301,7 +306,12 @@ final class Agent implements AutoCloseable {
         InetSocketAddress to = settings.latencyTo();
         if (to != null) {
             LatencyProbe latency = new LatencyProbe(to, millis -> threads.runInLoop(() -> loop.onLatency(millis)));
-            repeat("latency", LatencyProbe.INTERVAL_MILLIS, latency);
+            repeat(
+                    "latency",
+                    Math.max(
+                            LatencyProbe.INTERVAL_MILLIS,
+                            settings.quietInterval().toMillis()),
+                    latency);
         }
     }
 
@@ -373,7 +383,10 @@ final class Agent implements AutoCloseable {
 
     private void sendHeartbeat() {
         metrics.heartbeatOffered();
-        reports.heartbeat(heartbeat(false));
+        Heartbeat heartbeat = heartbeat(false);
+        if (pacer.trySend(heartbeat, System.nanoTime())) {
+            reports.heartbeat(heartbeat);
+        }
     }
 
     /**
@@ -386,8 +399,10 @@ final class Agent implements AutoCloseable {
         if (answers) {
             lastAnswered = Instant.now();
         }
+        // a watchdog counts on every heartbeat
+        boolean isQuiet = !settings.quietInterval().isZero() && !fencing.hasWatchdogLease();
         return new Heartbeat(
-                settings.heartbeat().toMillis(),
+                (isQuiet ? settings.quietInterval() : settings.heartbeat()).toMillis(),
                 answers,
                 isLast,
                 fencing.fenceMillis(),

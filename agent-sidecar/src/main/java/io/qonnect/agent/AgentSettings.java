@@ -7,6 +7,7 @@ import io.qonnect.connections.TimeoutProfile;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.quantity.DurationParser;
+import io.qonnect.kb.report.Heartbeat;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param cluster name of the member cluster ({@code QONNECT_CLUSTER})
  * @param kubeconfig path of the kubeconfig; null = use the credentials of the pod ({@code QONNECT_KUBECONFIG})
  * @param heartbeat interval of the heartbeats: 1 s, or 250 ms with {@code QONNECT_PROFILE=fast}
+ * @param quietInterval interval of heartbeats, fetches and probes while nothing changes; zero = the usual ones ({@code QONNECT_HEARTBEAT_INTERVAL})
  * @param systemId name of the QONNECT installation ({@code QONNECT_SYSTEM_ID}, default {@code qonnect})
  * @param namespaceStays how long an empty namespace is kept after its components moved away, as they may come back: 60
  *     s ({@code QONNECT_NAMESPACE_STAYS_SECONDS})
@@ -44,6 +46,7 @@ record AgentSettings(
         String cluster,
         @Nullable Path kubeconfig,
         Duration heartbeat,
+        Duration quietInterval,
         String systemId,
         Duration namespaceStays,
         Duration claimRetention,
@@ -81,6 +84,15 @@ record AgentSettings(
         Duration namespaceStays = Duration.ofSeconds(reader.number("QONNECT_NAMESPACE_STAYS_SECONDS", 0, 99_999, 60));
         Duration claimRetention = span(reader, "QONNECT_CLAIM_RETENTION");
         Duration apiPatience = span(reader, "QONNECT_API_PATIENCE");
+        Duration quietInterval = reader.parse(
+                        "QONNECT_HEARTBEAT_INTERVAL",
+                        "a span of time from 1s to 2m, such as 60s",
+                        text -> DurationParser.parse(text)
+                                .value()
+                                .filter(span -> span.compareTo(Heartbeat.USUAL_INTERVAL) >= 0
+                                        && span.compareTo(Heartbeat.MAX_INTERVAL) <= 0))
+                .filter(span -> !span.equals(Heartbeat.USUAL_INTERVAL))
+                .orElse(Duration.ZERO);
         NameMapping names = NameMappingReader.read(reader);
         Path kubeconfig = kubeconfig(reader);
         InetSocketAddress latencyTo = address(reader, "QONNECT_LATENCY_TO");
@@ -96,6 +108,7 @@ record AgentSettings(
                         cluster,
                         kubeconfig,
                         heartbeat,
+                        quietInterval,
                         systemId,
                         namespaceStays,
                         claimRetention,

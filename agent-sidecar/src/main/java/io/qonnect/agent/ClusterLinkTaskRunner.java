@@ -10,6 +10,7 @@ import io.qonnect.agent.link.ExportedServiceTracker;
 import io.qonnect.agent.link.MultiClusterServiceState;
 import io.qonnect.agent.link.PeerProber;
 import io.qonnect.agent.link.ReachabilityProber;
+import io.qonnect.agent.link.RecentAnswerCache;
 import io.qonnect.agent.link.RunnerUpProber;
 import io.qonnect.agent.loop.AgentTaskExecutor;
 import io.qonnect.agent.loop.ReportSink;
@@ -25,6 +26,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +67,7 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
     private final ExecutorService providerProbers = WorkerPools.of(PROVIDER_PROBERS, "providers");
 
     /** Runs DNS look-ups and list requests, which may block for seconds. */
-    private final PeriodicTaskRunner lookUps = new PeriodicTaskRunner("links");
+    private final PeriodicTaskRunner lookUps = new PeriodicTaskRunner("links", Duration.ZERO);
 
     private final PeerProbeScheduler agents;
 
@@ -83,6 +85,7 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
 
     ClusterLinkTaskRunner(
             String cluster,
+            Duration quietInterval,
             RunnerUpProber.Meter meter,
             KubeClients clients,
             AgentTaskExecutor taskExecutor,
@@ -103,11 +106,12 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
                 cluster,
                 taskExecutor,
                 task -> check(providerProbers, task),
-                new RealProviders(),
+                new RealProviders(quietInterval),
                 meter,
                 routeProber::accept);
-        this.agents = new PeerProbeScheduler("peers", () -> taskExecutor.runInLoop(this::reportNetwork));
-        this.addresses = new PeerProbeScheduler("addresses", () -> taskExecutor.runInLoop(this::reportNetwork));
+        this.agents = new PeerProbeScheduler("peers", quietInterval, () -> taskExecutor.runInLoop(this::reportNetwork));
+        this.addresses =
+                new PeerProbeScheduler("addresses", quietInterval, () -> taskExecutor.runInLoop(this::reportNetwork));
     }
 
     private synchronized void check(ExecutorService pool, Runnable task) {
@@ -117,9 +121,15 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
     }
 
     private final class RealProviders implements RunnerUpProber.Providers {
+        private final RecentAnswerCache recent;
+
+        RealProviders(Duration quietInterval) {
+            recent = new RecentAnswerCache(quietInterval, peer -> PeerProber.answers(peer, PROVIDER_MILLIS));
+        }
+
         @Override
         public boolean answers(ProbePeers.Peer peer) {
-            return PeerProber.answers(peer, PROVIDER_MILLIS);
+            return recent.answers(peer, System.nanoTime());
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.qonnect.agent;
 import io.qonnect.agent.link.PeerProber;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.report.NetworkReport;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -17,8 +18,8 @@ final class PeerProbeScheduler implements AutoCloseable {
     private volatile List<NetworkReport.Connection> results = List.of();
     private boolean started;
 
-    PeerProbeScheduler(String name, Runnable roundEnded) {
-        this.timer = new PeriodicTaskRunner(name);
+    PeerProbeScheduler(String name, Duration quietInterval, Runnable roundEnded) {
+        this.timer = new PeriodicTaskRunner(name, quietInterval);
         this.roundEnded = roundEnded;
     }
 

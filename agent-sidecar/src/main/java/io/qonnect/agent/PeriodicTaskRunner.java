@@ -1,5 +1,6 @@
 package io.qonnect.agent;
 
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -10,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs blocking tasks in one thread, at once or about every ten seconds. The thread starts with the first task. */
+/** Runs blocking tasks in one thread, at once or in rounds. The thread starts with the first task. */
 final class PeriodicTaskRunner implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTaskRunner.class);
 
@@ -19,7 +20,11 @@ final class PeriodicTaskRunner implements Executor, AutoCloseable {
 
     private final ScheduledExecutorService executor;
 
-    PeriodicTaskRunner(String name) {
+    private final long roundMillis;
+
+    /** Creates a runner whose rounds are at least as far apart as the heartbeats of a quiet site. */
+    PeriodicTaskRunner(String name, Duration quietInterval) {
+        roundMillis = Math.max(ROUND_MILLIS, quietInterval.toMillis());
         ThreadFactory factory = task -> {
             Thread thread = new Thread(task, name);
             thread.setDaemon(true);
@@ -35,7 +40,7 @@ final class PeriodicTaskRunner implements Executor, AutoCloseable {
     }
 
     void later(Runnable task) {
-        long pause = ThreadLocalRandom.current().nextLong(ROUND_MILLIS * 4 / 5, ROUND_MILLIS * 6 / 5);
+        long pause = ThreadLocalRandom.current().nextLong(roundMillis * 4 / 5, roundMillis * 6 / 5);
         var unused = executor.schedule(() -> runLogged(task), pause, TimeUnit.MILLISECONDS);
     }
 

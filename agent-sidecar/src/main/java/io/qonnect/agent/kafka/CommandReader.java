@@ -4,7 +4,6 @@ import io.qonnect.agent.link.ClusterLinkListener;
 import io.qonnect.agent.reconcile.PendingCommands;
 import io.qonnect.connections.LogThrottle;
 import io.qonnect.connections.kafka.AuthFailureExplainer;
-import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.command.QuotaPolicy;
 import io.qonnect.kb.link.Links;
@@ -15,8 +14,10 @@ import io.qonnect.kb.record.RecordHeaders;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
@@ -50,8 +51,13 @@ public final class CommandReader implements Runnable, AutoCloseable {
     private static final Duration POLL_TIMEOUT = Duration.ofMinutes(1);
 
     private static final long PAUSE_MILLIS = 500;
+    private static final Duration FETCH_WAIT = Duration.ofSeconds(5);
 
     private final org.apache.kafka.clients.consumer.Consumer<String, byte[]> consumer;
+
+    /** Asks for the end of the topic until the agent has started, because a request of {@link #consumer} would wait behind a long fetch; null = fetches are short. */
+    private final org.apache.kafka.clients.consumer.@Nullable Consumer<String, byte[]> starter;
+
     private final TopicPartition partition;
     private final Consumer<Command> commands;
     private final ClusterLinkListener links;
@@ -93,8 +99,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
      * @param traces receives the trace of each command
      */
     public CommandReader(
-            KafkaConnectionSettings kafka,
-            String cluster,
+            AgentKafkaSettings kafka,
             Consumer<Command> commands,
             ClusterLinkListener links,
             QuotaListener quotas,
@@ -102,17 +107,29 @@ public final class CommandReader implements Runnable, AutoCloseable {
             Runnable caughtUp,
             CommandTracer traces) {
         this(
-                new KafkaConsumer<>(
-                        AgentKafkaSettings.with(kafka, cluster, settings()),
-                        new StringDeserializer(),
-                        new ByteArrayDeserializer()),
-                cluster,
+                consumer(kafka),
+                kafka.isQuiet() ? consumer(kafka) : null,
+                kafka.cluster(),
                 commands,
                 links,
                 quotas,
                 startGate,
                 caughtUp,
                 traces);
+    }
+
+    private static KafkaConsumer<String, byte[]> consumer(AgentKafkaSettings kafka) {
+        Duration fetch = Collections.max(List.of(FETCH_WAIT, kafka.quietInterval()));
+        return new KafkaConsumer<>(
+                kafka.with(
+                        settings(),
+                        Map.of(
+                                "fetch.max.wait.ms",
+                                fetch,
+                                "request.timeout.ms",
+                                fetch.plus(AgentKafkaSettings.SLOW_ANSWER))),
+                new StringDeserializer(),
+                new ByteArrayDeserializer());
     }
 
     /**
@@ -129,12 +146,13 @@ public final class CommandReader implements Runnable, AutoCloseable {
                 "allow.auto.create.topics", "false",
                 "request.timeout.ms", "15000",
                 "default.api.timeout.ms", "15000",
-                "fetch.max.wait.ms", "5000",
+                "fetch.max.wait.ms", Long.toString(FETCH_WAIT.toMillis()),
                 "max.partition.fetch.bytes", Integer.toString(512 * 1024));
     }
 
     CommandReader(
             org.apache.kafka.clients.consumer.Consumer<String, byte[]> consumer,
+            org.apache.kafka.clients.consumer.@Nullable Consumer<String, byte[]> starter,
             String cluster,
             Consumer<Command> commands,
             ClusterLinkListener links,
@@ -145,6 +163,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
         this.links = links;
         this.quotas = quotas;
         this.consumer = consumer;
+        this.starter = starter;
         this.partition = new TopicPartition(Topics.commands(cluster), 0);
         this.commands = commands;
         this.startGate = startGate;
@@ -154,9 +173,13 @@ public final class CommandReader implements Runnable, AutoCloseable {
 
     @Override
     public void run() {
-        try (consumer) {
+        try (consumer;
+                starter) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
+            if (starter != null) {
+                starter.assign(List.of(partition));
+            }
             while (closed.getCount() > 0) {
                 readOnce();
             }
@@ -172,11 +195,16 @@ public final class CommandReader implements Runnable, AutoCloseable {
     private void readOnce() throws InterruptedException {
         try {
             if (starting) {
-                readTo(consumer.endOffsets(List.of(partition)).getOrDefault(partition, 0L));
+                readTo(Objects.requireNonNullElse(starter, consumer)
+                        .endOffsets(List.of(partition))
+                        .getOrDefault(partition, 0L));
                 if (startGate.mayDispatch()) {
                     dispatchPending();
                     starting = false;
                     caughtUp.run();
+                    if (starter != null) {
+                        starter.close();
+                    }
                 }
             } else {
                 read(poll());

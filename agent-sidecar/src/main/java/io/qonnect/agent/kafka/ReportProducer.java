@@ -3,7 +3,6 @@ package io.qonnect.agent.kafka;
 import io.qonnect.agent.loop.ReportSink;
 import io.qonnect.connections.LogThrottle;
 import io.qonnect.connections.kafka.AuthFailureExplainer;
-import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -77,6 +76,9 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     private int unanswered;
     private long sequence;
 
+    /** The heartbeat in the last acknowledged report of the served API; null = there is none. */
+    private volatile @Nullable Heartbeat stored;
+
     /**
      * Whether the final heartbeat was requested. Any later heartbeat would make readers assume that the agent is still
      * running.
@@ -98,17 +100,11 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
      * @param traces traces of the commands that the reports refer to
      */
     public ReportProducer(
-            KafkaConnectionSettings kafka,
-            String cluster,
-            String incarnation,
-            HeartbeatAckListener heartbeats,
-            CommandTracer traces) {
+            AgentKafkaSettings kafka, String incarnation, HeartbeatAckListener heartbeats, CommandTracer traces) {
         this(
                 new KafkaProducer<>(
-                        AgentKafkaSettings.with(kafka, cluster, settings()),
-                        new StringSerializer(),
-                        new ByteArraySerializer()),
-                cluster,
+                        kafka.with(settings(), Map.of()), new StringSerializer(), new ByteArraySerializer()),
+                kafka.cluster(),
                 incarnation,
                 heartbeats,
                 traces);
@@ -164,7 +160,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     @Override
     public void heartbeat(Heartbeat heartbeat) {
         countUnanswered();
-        offer(Report.HEARTBEAT_KEY, n -> Report.of(incarnation, n, heartbeat));
+        offer(Report.HEARTBEAT_KEY, n -> Report.of(incarnation, n, heartbeat.withoutRepeatsOf(stored)));
     }
 
     /** Reports what the API server serves, under a key that later heartbeats do not overwrite. */
@@ -283,10 +279,14 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
     private Future<RecordMetadata> send(String key, LongFunction<@Nullable Report> report) {
         inFlight.add(key);
         long number = ++sequence;
-        ProducerRecord<String, byte[]> outgoing = record(key, report.apply(number));
+        Report body = report.apply(number);
+        ProducerRecord<String, byte[]> outgoing = record(key, body);
         long sent = System.nanoTime();
         return producer.send(outgoing, (metadata, failure) -> {
             if (failure == null) {
+                if (body != null && body.api() != null) {
+                    stored = body.heartbeat();
+                }
                 acknowledged(key, number, sent);
             } else {
                 failed(key, report, failure);

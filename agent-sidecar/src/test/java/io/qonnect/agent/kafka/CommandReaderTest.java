@@ -30,6 +30,7 @@ class CommandReaderTest {
     private final List<String> given = new ArrayList<>();
     private final CommandReader reader = new CommandReader(
             consumer,
+            null,
             "edge-1",
             command -> given.add(command.action() + " " + command.stamp().seq()),
             new ClusterLinkListener() {

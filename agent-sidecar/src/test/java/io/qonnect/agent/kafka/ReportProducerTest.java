@@ -210,7 +210,10 @@ class ReportProducerTest {
     @Timeout(value = 20, unit = TimeUnit.SECONDS)
     void neverBlocksWhileNoBrokerIsReachable() {
         try (ReportProducer alone = new ReportProducer(
-                KafkaConnectionSettings.open("127.0.0.1:1"), "edge-1", "a", (sequence, sentNanos) -> {}, traces)) {
+                new AgentKafkaSettings(KafkaConnectionSettings.open("127.0.0.1:1"), "edge-1", Duration.ZERO),
+                "a",
+                (sequence, sentNanos) -> {},
+                traces)) {
             alone.component(report(FRONT, CopyCondition.Available));
             alone.heartbeat(Heartbeat.builder(1_000).build());
         }

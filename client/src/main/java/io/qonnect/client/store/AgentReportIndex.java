@@ -28,7 +28,7 @@ final class AgentReportIndex {
     void accept(String cluster, TopicRecord entry, Report report) {
         lastReports.merge(cluster, entry.timestamp(), Math::max);
         if (report.heartbeat() != null) {
-            heartbeats.put(cluster, report.heartbeat());
+            heartbeats.merge(cluster, report.heartbeat(), Heartbeat::complete);
         }
         if (report.api() != null) {
             servedApis.put(cluster, report.api());

@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
  * of the topics therefore finds the same times, and a reader that has lost Kafka finds no silence. Not thread safe.
  */
 public final class SilenceCollector {
-    /** The number of heartbeat intervals without a heartbeat after which a cluster counts as silent. */
-    private static final int MISSED_HEARTBEATS = 3;
-
     /** The shortest silence that counts, because heartbeats of different clusters are not read in one order. */
     private static final long SHORTEST_MILLIS = 3000;
 
@@ -77,7 +74,8 @@ public final class SilenceCollector {
     public void acceptHeartbeat(String cluster, Heartbeat heartbeat, long at) {
         Signs signs = signs(cluster);
         signs.heardAt = at;
-        signs.allowedMillis = Math.max(SHORTEST_MILLIS, MISSED_HEARTBEATS * heartbeat.intervalMillis());
+        signs.allowedMillis =
+                Math.max(SHORTEST_MILLIS, Heartbeat.INTERVALS_UNTIL_SUSPECTED * heartbeat.intervalMillis());
         signs.answers = heartbeat.apiServerReachable();
         Instant told = heartbeat.unansweredSince();
         if (told != null) {

@@ -82,4 +82,8 @@ public record Report(
     public static Report of(String incarnation, long sequence, Heartbeat body, List<ExpiringClaim> expiring) {
         return new Report(incarnation, sequence, body, null, null, null, null, null, List.copyOf(expiring));
     }
+
+    public Report withHeartbeat(Heartbeat body) {
+        return new Report(incarnation, sequence, body, component, node, links, network, api, expiring);
+    }
 }

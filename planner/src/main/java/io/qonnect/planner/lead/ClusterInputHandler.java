@@ -334,7 +334,8 @@ final class ClusterInputHandler {
                 arrival.nanos(),
                 sign(read, heartbeat),
                 heartbeat.stopping() && heartbeat.apiServerReachable(),
-                TimeUnit.MILLISECONDS.toNanos(heartbeat.apiPatienceMillis()));
+                TimeUnit.MILLISECONDS.toNanos(heartbeat.apiPatienceMillis()),
+                heartbeat.quietInterval().toNanos());
         heartbeatHistory.add(cluster, signal);
         if (heartbeat.apiServerReachable() && !clusters.ledger().isDown(cluster)) {
             clusters.markWorking(cluster, Objects.requireNonNullElse(read.appendedAt(), arrival.at()));
@@ -358,6 +359,7 @@ final class ClusterInputHandler {
 
     private List<Event> applySignal(Instant at, String cluster, LivenessSignal signal) {
         List<Event> events = List.of();
+        liveness.setQuietInterval(cluster, signal.quietInterval(), signal.nanos());
         switch (signal.sign()) {
             case Remembered -> liveness.markRemembered(cluster, signal.nanos());
             case Unanswered -> liveness.markUnanswered(cluster, signal.nanos(), signal.apiPatience());

@@ -20,6 +20,12 @@ final class ClusterLiveness {
     /** Whether the last heartbeat announced a clean shutdown of the agent. */
     boolean awaitsAgent;
 
+    /** Interval of a quiet cluster's heartbeats; 0 = the cluster is not quiet. */
+    long quietInterval;
+
+    /** Whether the cluster was quiet at {@link #lastHeartbeatAt}, so that the gap since is no delay. */
+    boolean wasQuiet;
+
     /** Number of times the cluster was Lost since its last long period without a loss. */
     int losses;
 

@@ -87,6 +87,16 @@ public final class ClusterLivenessTracker {
         return changes;
     }
 
+    /** Sets the interval of a quiet cluster's heartbeats, which lengthens its timeouts; 0 = the cluster is not quiet. */
+    public void setQuietInterval(String cluster, long interval, long nanos) {
+        add(cluster, nanos);
+        member(cluster).quietInterval = interval;
+    }
+
+    private LivenessTimeouts timesOf(ClusterLiveness member) {
+        return times.forInterval(member.quietInterval);
+    }
+
     /** Stops monitoring a cluster. */
     public void forget(String cluster) {
         members.remove(cluster);
@@ -107,6 +117,7 @@ public final class ClusterLivenessTracker {
             member.enter(ClusterState.Suspected, nanos);
             member.hasSentHeartbeat = true;
             member.lastHeartbeatAt = nanos;
+            member.wasQuiet = member.quietInterval > 0;
             deadlines.set(cluster, deadline(member, nanos));
             // Use the maximum, because calls are not ordered by time: when the monitoring of a cluster starts, its
             // earlier heartbeats are replayed with the times at which they were read.
@@ -120,7 +131,8 @@ public final class ClusterLivenessTracker {
      */
     public boolean awaitsFirstHeartbeat(long nanos) {
         return nanos < unsureUntil
-                && members.values().stream().anyMatch(m -> m.hasSentHeartbeat && m.state == ClusterState.Suspected);
+                && members.values().stream()
+                        .anyMatch(m -> m.hasSentHeartbeat && !m.wasQuiet && m.state == ClusterState.Suspected);
     }
 
     /**
@@ -156,7 +168,8 @@ public final class ClusterLivenessTracker {
         add(cluster, nanos);
         ClusterLiveness member = member(cluster);
         long silent = nanos - member.lastHeartbeatAt;
-        boolean excused = member.wasExcused();
+        boolean excused = member.wasExcused() || member.wasQuiet;
+        member.wasQuiet = member.quietInterval > 0;
         member.lastHeartbeatAt = nanos;
         List<LivenessChange> changes = new ArrayList<>();
         if (!member.hasSentHeartbeat) {
@@ -185,7 +198,7 @@ public final class ClusterLivenessTracker {
                                 + "; something new goes there after " + ClusterLiveness.text(holdTime(member))));
             }
             case Returning -> {
-                if (silent >= times.suspectedAfter()) {
+                if (silent >= timesOf(member).suspectedAfter()) {
                     member.since = nanos;
                 } else if (nanos - member.since >= holdTime(member)) {
                     changes.add(settle(cluster, member, nanos));
@@ -214,12 +227,13 @@ public final class ClusterLivenessTracker {
         List<String> due = deadlines.takeDue(nanos);
         for (String cluster : due) {
             ClusterLiveness member = member(cluster);
-            if (member.state == ClusterState.Alive && nanos - member.lastHeartbeatAt >= times.suspectedAfter()) {
+            if (member.state == ClusterState.Alive
+                    && nanos - member.lastHeartbeatAt >= timesOf(member).suspectedAfter()) {
                 member.suspect(nanos);
                 changes.add(new LivenessChange(
                         Kind.Suspected,
                         cluster,
-                        member.silence(cluster, nanos, times.suspectedAfter()) + "; nothing new goes there"));
+                        member.silence(cluster, nanos, timesOf(member).suspectedAfter()) + "; nothing new goes there"));
             }
         }
         for (String cluster : due) {
@@ -235,14 +249,14 @@ public final class ClusterLivenessTracker {
         if (over && !stop.forbidsLoss(changes, nanos - times.suspectedAfter())) {
             lose(cluster, member, nanos, changes);
         } else if (member.state == ClusterState.Returning
-                && nanos - member.lastHeartbeatAt < times.suspectedAfter()
+                && nanos - member.lastHeartbeatAt < timesOf(member).suspectedAfter()
                 && nanos - member.since >= holdTime(member)) {
             changes.add(settle(cluster, member, nanos));
         }
         boolean waits = member.state == ClusterState.Lost || (over && stop.holds());
         if (!waits) {
             long normal = deadline(member, nanos);
-            boolean late = silent >= times.lostAfter() && !over;
+            boolean late = silent >= timesOf(member).lostAfter() && !over;
             deadlines.set(cluster, late ? member.silentSince() + lostAfter(cluster, member, nanos) : normal);
         }
     }
@@ -252,7 +266,8 @@ public final class ClusterLivenessTracker {
      * {@link HeartbeatDelayTracker} may extend it.
      */
     private long lostAfter(String cluster, ClusterLiveness member, long nanos) {
-        long least = (member.awaitsAgent ? NEXT_AGENT_FACTOR : 1) * times.lostAfter();
+        long least =
+                Math.max(timesOf(member).lostAfter(), member.awaitsAgent ? NEXT_AGENT_FACTOR * times.lostAfter() : 0);
         return nanos - member.silentSince() < least
                 ? least
                 : heartbeatDelays.limitFor(cluster, member.unread(nanos), nanos);
@@ -275,7 +290,7 @@ public final class ClusterLivenessTracker {
     private void lose(String cluster, ClusterLiveness member, long nanos, List<LivenessChange> changes) {
         member.lose(QUIET_PERIOD_FACTOR * times.returningFor(), MEMORY_FACTOR * times.quietFor(), nanos);
         String why = member.hasSentHeartbeat
-                ? member.silence(cluster, nanos, times.suspectedAfter())
+                ? member.silence(cluster, nanos, timesOf(member).suspectedAfter())
                 : cluster + " was never heard";
         changes.add(new LivenessChange(Kind.Lost, cluster, why + " and counts as lost"));
     }
@@ -314,7 +329,7 @@ public final class ClusterLivenessTracker {
                 "an operator resumed; " + stop.countSilent() + " clusters are still silent"));
         members.forEach((cluster, member) -> {
             boolean mayBeLost = member.state == ClusterState.Suspected || member.state == ClusterState.Returning;
-            if (mayBeLost && nanos - member.silentSince() >= times.lostAfter()) {
+            if (mayBeLost && nanos - member.silentSince() >= timesOf(member).lostAfter()) {
                 lose(cluster, member, nanos, changes);
                 deadlines.clear(cluster);
             }
@@ -345,15 +360,15 @@ public final class ClusterLivenessTracker {
 
     private long deadline(ClusterLiveness member, long nanos) {
         return switch (member.state) {
-            case Alive -> member.lastHeartbeatAt + times.suspectedAfter();
-            case Suspected -> member.silentSince() + times.lostAfter();
+            case Alive -> member.lastHeartbeatAt + timesOf(member).suspectedAfter();
+            case Suspected -> member.silentSince() + timesOf(member).lostAfter();
             case Returning -> {
                 // a Returning cluster becomes Alive at the end of its hold time only if its last heartbeat is recent;
                 // otherwise its next deadline is the timeout until Lost
                 long settles = Math.max(nanos + 1, member.since + holdTime(member));
-                yield settles - member.lastHeartbeatAt < times.suspectedAfter()
+                yield settles - member.lastHeartbeatAt < timesOf(member).suspectedAfter()
                         ? settles
-                        : member.silentSince() + times.lostAfter();
+                        : member.silentSince() + timesOf(member).lostAfter();
             }
             case Lost -> Long.MAX_VALUE;
         };
@@ -387,7 +402,9 @@ public final class ClusterLivenessTracker {
      */
     public @Nullable String unhealthyReason(String cluster, long nanos) {
         ClusterLiveness member = members.get(cluster);
-        return member == null ? null : member.reportedProblem(nanos, times.suspectedAfter());
+        return member == null
+                ? null
+                : member.reportedProblem(nanos, timesOf(member).suspectedAfter());
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  *
  * <p>Clusters that are only sites are not counted at all, because nothing fails over from them. So many silent sites
  * block no failover, and many living ones hide no mass failure. While the breaker holds, no site becomes Lost either.
+ * Quiet clusters seem alive for minutes, so the other clusters can trip the breaker without them.
  */
 final class FailoverCircuitBreaker {
     private final double share;
@@ -72,9 +73,14 @@ final class FailoverCircuitBreaker {
 
     /** A cluster is not silent if its agent has reported after {@code heardSince} that only the API server is away. */
     private boolean tooMany(long heardSince) {
-        long silent = count(member ->
-                member.state == ClusterState.Suspected && !(member.wasExcused() && member.excusedAt > heardSince));
-        return silent >= 2 && silent > share * countNotLost();
+        return tooMany(member -> true, heardSince) || tooMany(member -> member.quietInterval == 0, heardSince);
+    }
+
+    private boolean tooMany(Predicate<ClusterLiveness> group, long heardSince) {
+        long silent = count(member -> group.test(member)
+                && member.state == ClusterState.Suspected
+                && !(member.wasExcused() && member.excusedAt > heardSince));
+        return silent >= 2 && silent > share * count(group.and(member -> member.state != ClusterState.Lost));
     }
 
     long countSilent() {
@@ -82,7 +88,8 @@ final class FailoverCircuitBreaker {
     }
 
     private long countNotLost() {
-        return count(member -> member.state != ClusterState.Lost);
+        return count(member -> member.state == ClusterState.Suspected
+                || (member.state != ClusterState.Lost && member.quietInterval == 0));
     }
 
     private long count(Predicate<ClusterLiveness> inState) {

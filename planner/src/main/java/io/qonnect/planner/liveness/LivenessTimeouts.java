@@ -1,5 +1,6 @@
 package io.qonnect.planner.liveness;
 
+import io.qonnect.kb.report.Heartbeat;
 import java.time.Duration;
 
 /**
@@ -31,5 +32,15 @@ public record LivenessTimeouts(
     /** Returns how long moves for a gain avoid a cluster that has returned from a number of recent losses. */
     public long quietAfter(int losses) {
         return losses < 2 ? 0 : quietFor << Math.min(MAX_DOUBLINGS, losses - 2);
+    }
+
+    /** Returns the timeouts for a cluster whose heartbeats have an interval. They are never shorter than these. */
+    LivenessTimeouts forInterval(long nanos) {
+        return new LivenessTimeouts(
+                Math.max(suspectedAfter, Heartbeat.INTERVALS_UNTIL_SUSPECTED * nanos),
+                Math.max(lostAfter, Heartbeat.INTERVALS_UNTIL_LOST * nanos),
+                returningFor,
+                massShare,
+                quietFor);
     }
 }

@@ -112,6 +112,7 @@ public final class ClusterState {
         boolean hasChanged = before == null
                 || last == null
                 || silent
+                || last.intervalMillis() != heartbeat.intervalMillis()
                 || last.apiServerReachable() != heartbeat.apiServerReachable()
                 || !before.incarnation().equals(report.incarnation());
         silent = false;
@@ -187,9 +188,13 @@ public final class ClusterState {
         return heartbeatReport != null && !silent;
     }
 
-    /** Whether the last heartbeat is older than the limit. */
+    /** Whether the last heartbeat is older than the limit, to which a quiet cluster adds its own timeout. */
     public boolean isOverdue(long now, Duration limit) {
-        return hasElapsed(lastHeartbeatAt, now, limit);
+        Heartbeat last = heartbeat();
+        return hasElapsed(
+                lastHeartbeatAt,
+                now,
+                last == null ? limit : limit.plus(last.quietInterval().multipliedBy(Heartbeat.INTERVALS_UNTIL_LOST)));
     }
 
     /** Whether the last heartbeat is older than the limit, or will be after two more missing heartbeats. */

@@ -51,6 +51,7 @@ public final class LeadLoop {
     private static final Duration STUCK_AFTER = Duration.ofMinutes(1);
 
     private final LeadCore core;
+    private final HeartbeatCompleter heartbeats = new HeartbeatCompleter();
     private final OutputReconciler reconciler;
     private final LinkReconciler links = new LinkReconciler();
     private final QuotaPolicyReconciler quotas = new QuotaPolicyReconciler();
@@ -213,7 +214,8 @@ public final class LeadLoop {
         dispatch(now(), new LeadInput.KeysRead(keys == null ? Set.of() : Set.copyOf(keys.keyIds())));
     }
 
-    private void dispatch(InputArrival arrived, LeadInput input) {
+    private void dispatch(InputArrival arrived, LeadInput received) {
+        LeadInput input = heartbeats.complete(received);
         InputArrival arrival =
                 arrived.nanos() >= lastNanos ? arrived : new InputArrival(lastNanos, arrived.at(), arrived.trace());
         lastNanos = arrival.nanos();
