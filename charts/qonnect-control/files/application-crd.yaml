@@ -443,13 +443,18 @@ spec:
                 properties:
                   waves:
                     description: 'How many copies of each component have the version after each wave: a number, or a share
-                      such as 25%. A last wave takes the rest.'
+                      such as 25%. A wave with matchLabels takes the clusters with these declared labels, which no earlier
+                      number or share takes. A last wave takes the rest.'
                     type: array
                     items:
                       x-kubernetes-preserve-unknown-fields: true
                   soak:
                     description: 'How long the copies of a wave must be Available before the next wave begins: a span of time
                       with its unit.'
+                    x-kubernetes-preserve-unknown-fields: true
+                  maxFailures:
+                    description: 'How many copies of each component may fail with a version: a number, or a share such as
+                      2%. Sites in trouble of their own do not count.'
                     x-kubernetes-preserve-unknown-fields: true
                   onFailure:
                     description: 'What follows when a copy fails with the version. Rollback: the updated copies go back to

@@ -521,6 +521,30 @@ paths:
       responses:
         "202": {$ref: "#/components/responses/Accepted"}
         default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/rollout/skip/{cluster}:
+    post:
+      operationId: skipSite
+      tags: [applications]
+      description: "Takes a site out of the waves of the present roll-out."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - $ref: "#/components/parameters/ofCluster"
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
+  /applications/{namespace}/{name}/rollout/promote:
+    post:
+      operationId: promoteRollout
+      tags: [applications]
+      description: "Ends the soak of the present wave."
+      parameters:
+      - $ref: "#/components/parameters/inNamespace"
+      - $ref: "#/components/parameters/name"
+      - {name: full, in: query, description: "give the version to all copies at once", schema: {type: boolean}}
+      responses:
+        "202": {$ref: "#/components/responses/Accepted"}
+        default: {$ref: "#/components/responses/Problem"}
   /sealing:
     get:
       operationId: getSealing
@@ -2317,6 +2341,7 @@ components:
       type: object
       properties:
         generation: {type: integer}
+        now: {type: boolean, description: whether the version skips its waves}
     RunningMove:
       description: A component that has a copy in one cluster while its copy in another one starts.
       type: object
@@ -2540,6 +2565,8 @@ components:
         soakSeconds: {type: integer, description: "for how long the copies of a wave must be Available; absent = the application has no `rollout`"}
         onFailure: {enum: [Pause, Rollback]}
         copiesAfter: {type: array, items: {type: integer}, description: "for each wave, how many of the copies have the version after it"}
+        skipped: {type: array, items: {type: string}, description: the sites that an operator has taken out of the waves}
+        maxFailures: {type: string, description: "how many copies of each component may fail, such as `2%`; absent = none"}
     Stay:
       description: The time of a component in one cluster. Stays overlap while the new copy starts.
       type: object

@@ -641,7 +641,7 @@
   seed: 1
   patches:
     - source: io/qonnect/planner/copies/rules/spread/Wave.java
-      find: 'Duration.ofSeconds(spec.soakSeconds()).toNanos()'
+      find: 'soak.toNanos()'
       put: '0'
 
 - name: rollback-drops-claims

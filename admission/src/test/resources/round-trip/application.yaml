@@ -88,7 +88,7 @@
   metadata: {name: tills}
   spec:
     qos: {weights: {pricing: 2, energy: 1}}
-    rollout: {waves: [2, 40%], soak: 90s, onFailure: Pause}
+    rollout: {waves: [2, 100%, {matchLabels: {ring: last, size: large}}], maxFailures: 2%, soak: 90s, onFailure: Pause}
     components:
     - name: web
       spread: {clusters: 3, across: zone}

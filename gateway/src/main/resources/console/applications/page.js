@@ -116,7 +116,7 @@ function Places({ detail }) {
     html`<${Placement} key="placement" detail=${detail} />`,
   ];
   return html`
-    <${Rollout} application=${application} rollout=${rollout} />
+    <${Rollout} application=${application} rollout=${rollout} statuses=${detail.components} />
     <${Sites} components=${detail.components.filter(runsAtSites)} rollout=${rollout} />
     ${detail.components.map((status) => html`<${Slots} key=${status.component} status=${status} />`)}
     ${health.status === 'Up' ? parts : parts.reverse()}`;

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { applicationPath, go, useParameter } from '../lib/address.js';
 import { applicationName, versionName } from '../lib/format.js';
 import { html } from '../lib/html.js';
+import { ofApplication, useResource } from '../lib/resource.js';
 import { ChangeButton, ChangeDialog, needFor } from './change.js';
 import { positive, readWeights, WeightSliders } from './weights.js';
 
@@ -26,12 +27,24 @@ function WeightsDialog({ status: { application, weights: present } }) {
 }
 
 /** @param {{application: string, version: Api.Version}} props */
-export const RollbackButton = ({ application, version }) => html`
-  <${ChangeButton} name="rollback" label="Roll back to this">
-    <${ChangeDialog} title="Roll ${applicationName(application)} back to the ${versionName(version)}" verb="Roll back" need=${needFor(application)}
-      request=${{ method: 'POST', path: `/applications/${application}/rollback`, body: { generation: version.generation } }}
-      onDone=${() => go(applicationPath(application))} />
-  <//>`;
+export function RollbackButton({ application, version }) {
+  const [now, setNow] = useState(false);
+  /** @type {Api.ApplicationDetail | undefined} */
+  const detail = useResource(applicationPath(application), ofApplication(application)).data;
+  const pace = html`
+    <select aria-label="Pace" value=${String(now)} onChange=${(/** @type {InputOf} */ event) => setNow(event.currentTarget.value === 'true')}>
+      <option value="false">In waves</option>
+      <option value="true">At once</option>
+    </select>`;
+  return html`
+    <${ChangeButton} name="rollback" label="Roll back to this">
+      <${ChangeDialog} title="Roll ${applicationName(application)} back to the ${versionName(version)}" verb="Roll back" need=${needFor(application)}
+        request=${{ method: 'POST', path: `/applications/${application}/rollback`, body: { generation: version.generation, now: now || undefined } }}
+        onDone=${() => go(applicationPath(application))}>
+        ${detail?.status.rollout && pace}
+      <//>
+    <//>`;
+}
 
 /** @param {{application: string}} props */
 export const DeleteButton = ({ application }) => html`

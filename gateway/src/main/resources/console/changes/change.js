@@ -115,7 +115,7 @@ export function ChangeDialog({ title, verb, need, request, danger, order, basedO
       <footer class="row">
         <span class="muted small grow">${live ? 'Nothing changes until you confirm.' : 'Changes are off until the page is live.'}</span>
         <button type="button" onClick=${close}>Cancel</button>
-        <button type="button" class=${danger || destroys ? 'danger' : 'primary'} disabled=${!live || !allowed || sending || !previewed} onClick=${confirm}>${verb}</button>
+        <button type="button" class=${danger || destroys ? 'danger' : 'primary'} disabled=${!live || !allowed || sending || !request || !previewed} onClick=${confirm}>${verb}</button>
       </footer>
     <//>`;
 }

@@ -1,4 +1,5 @@
 // The orders to the lead. They make no new version, so the owner of an application does not have to give them.
+import { useState } from 'preact/hooks';
 import { applicationName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { ChangeButton, ChangeDialog, needFor } from './change.js';
@@ -18,6 +19,11 @@ const ORDERS = {
     verb: 'Resume',
     effect: 'The components that have failed are tried again in the clusters where they failed. Mend the cause first.',
   },
+  promote: {
+    verb: 'End soak',
+    order: 'rollout/promote',
+    effect: 'This wave passes as soon as its copies are available. The next wave soaks as usual.',
+  },
   retry: {
     verb: 'Retry',
     order: 'resume',
@@ -33,6 +39,22 @@ export function OrderButton({ application, name }) {
       <${ChangeDialog} title="${verb} ${applicationName(application)}" verb=${verb} order need=${needFor(application)}
         request=${{ method: 'POST', path: `/applications/${application}/${order}` }}>
         <p>${effect}</p>
+      <//>
+    <//>`;
+}
+
+/** @param {{application: string, sites: string[]}} props */
+export function SkipSiteButton({ application, sites }) {
+  const [site, setSite] = useState('');
+  return html`
+    <${ChangeButton} name="skip" label="Skip a site">
+      <${ChangeDialog} title="Skip a site of ${applicationName(application)}" verb="Skip" order need=${needFor(application)}
+        request=${site ? { method: 'POST', path: `/applications/${application}/rollout/skip/${site}` } : null}>
+        <p>No wave waits for the site, and its failure does not count. It gets the version when the roll-out is complete.</p>
+        <select aria-label="Site" value=${site} onChange=${(/** @type {InputOf} */ event) => setSite(event.currentTarget.value)}>
+          <option value="">Choose a site</option>
+          ${sites.map((name) => html`<option value=${name}>${name}</option>`)}
+        </select>
       <//>
     <//>`;
 }

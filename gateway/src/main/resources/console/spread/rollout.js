@@ -1,5 +1,5 @@
 // A roll-out that is under way or has stopped, with its waves.
-import { OrderButton } from '../changes/orders.js';
+import { OrderButton, SkipSiteButton } from '../changes/orders.js';
 import { applicationPath, withQuery } from '../lib/address.js';
 import { capital, count, number, span } from '../lib/format.js';
 import { html } from '../lib/html.js';
@@ -10,19 +10,24 @@ import './styles.js';
 
 /** @type {Record<string, string>} */
 const ON_FAILURE = {
-  Rollback: 'If a copy fails, all go back to the last good version.',
-  Pause: 'If a copy fails, the roll-out stops.',
+  Rollback: 'all go back to the last good version.',
+  Pause: 'the roll-out stops.',
 };
 
 /** @param {Api.RolloutStatus} [rollout] */
 export const hasStopped = (rollout) => !!rollout && !['Progressing', 'Complete'].includes(rollout.state);
 
-/** @param {{application: string, rollout?: Api.RolloutStatus}} props */
-export function Rollout({ application, rollout }) {
+/** @param {{application: string, rollout?: Api.RolloutStatus, statuses: Api.ComponentStatus[]}} props */
+export function Rollout({ application, rollout, statuses }) {
   // Without waves, the states of the components say all that there is to say.
   if (!rollout || !(hasStopped(rollout) || (rollout.state === 'Progressing' && rollout.wave > 0))) return null;
   const { state, paused, text, message, components, soakSeconds, onFailure = '', to } = rollout;
   const stopped = hasStopped(rollout);
+  const failure = rollout.maxFailures ? `the canary or more than ${rollout.maxFailures} fail` : 'a copy fails';
+  const sites = statuses
+    .filter(({ component }) => components.includes(component))
+    .flatMap(({ slots = [] }) => slots.flatMap(({ cluster }) => cluster ?? []))
+    .filter((site) => !rollout.skipped?.includes(site));
   const tone = stopped || paused ? 'warning' : 'busy';
   return html`
     <section class="card rollout ${tone}" aria-label="Roll-out">
@@ -33,6 +38,8 @@ export function Rollout({ application, rollout }) {
         </div>
         <div class="row">
           <a href=${withQuery(`${applicationPath(application)}/versions`, { version: to })}>What has changed?</a>
+          <${SkipSiteButton} application=${application} sites=${[...new Set(sites)]} />
+          ${!stopped && !paused && html`<${OrderButton} application=${application} name="promote" />`}
           ${stopped && html`<${OrderButton} application=${application} name="retry" />`}
         </div>
       </header>
@@ -46,7 +53,7 @@ export function Rollout({ application, rollout }) {
           stopped
             ? html`<p class="muted small">Publish a corrected version, or retry this one if the cause was elsewhere.</p>`
             : soakSeconds != null &&
-              html`<p class="muted small">${rollout.wave < rollout.waves ? 'The next wave begins' : 'The roll-out is complete'} when this wave has been available for ${span(soakSeconds)}. ${ON_FAILURE[onFailure]}</p>`
+              html`<p class="muted small">${rollout.wave < rollout.waves ? 'The next wave begins' : 'The roll-out is complete'} when this wave has been available for ${span(soakSeconds)}. If ${failure}, ${ON_FAILURE[onFailure]}</p>`
         }
       </div>
     </section>`;

@@ -26,7 +26,7 @@ final class RolloutReader {
 
     /** The waves of a roll-out that lists none. One copy reveals a version that does not start, and a quarter one that fails only at some sites. */
     private static final List<RolloutSpec.Wave> DEFAULT_WAVES =
-            List.of(new RolloutSpec.Wave(1, false), new RolloutSpec.Wave(25, true));
+            List.of(new RolloutSpec.Wave(1, false, Map.of()), new RolloutSpec.Wave(25, true, Map.of()));
 
     /** The default soak time, long enough for a pod that crashes after its start to be restarted several times. */
     private static final Duration DEFAULT_SOAK = Duration.ofMinutes(5);
@@ -43,7 +43,7 @@ final class RolloutReader {
     }
 
     private RolloutSpec rollout(LocatedValue at) {
-        checks.fields(at, List.of("waves", "soak", "onFailure"), List.of());
+        checks.fields(at, List.of("waves", "soak", "onFailure", "maxFailures"), List.of());
         return new RolloutSpec(
                 at.field("waves").map(this::waves).orElse(DEFAULT_WAVES),
                 at.field("soak")
@@ -52,7 +52,36 @@ final class RolloutReader {
                         .toSeconds(),
                 at.field("onFailure")
                         .flatMap(choice -> checks.oneOf(choice, ON_FAILURE, OTHER_WORDS))
-                        .orElse(RolloutSpec.OnFailure.Rollback));
+                        .orElse(RolloutSpec.OnFailure.Rollback),
+                at.field("maxFailures")
+                        .flatMap(this::budget)
+                        .filter(budget -> budget.amount() > 0)
+                        .orElse(null));
+    }
+
+    private Optional<RolloutSpec.Budget> budget(LocatedValue at) {
+        Optional<RolloutSpec.Budget> budget = numberOrShare(at.value());
+        if (budget.isEmpty()) {
+            checks.add(at.wrong(
+                    errorCode(at.value()),
+                    "it must be a whole number of copies from 0 to " + MAX_COPIES
+                            + ", or a whole share from 0% to 100%",
+                    "Write it like maxFailures: 2%"));
+        }
+        return budget;
+    }
+
+    private static Optional<RolloutSpec.Budget> numberOrShare(JsonNode value) {
+        Matcher share = SHARE.matcher(value.asText());
+        boolean percent = share.matches();
+        int amount = percent ? Integer.parseInt(share.group(1)) : value.isInt() ? value.intValue() : -1;
+        return amount >= 0 && amount <= (percent ? 100 : MAX_COPIES)
+                ? Optional.of(new RolloutSpec.Budget(amount, percent))
+                : Optional.empty();
+    }
+
+    private static String errorCode(JsonNode value) {
+        return value.isNumber() || value.isTextual() ? ErrorCodes.VALUE : ErrorCodes.TYPE;
     }
 
     /** Returns the waves without a last one of 100 %, which every roll-out has anyway. */
@@ -77,23 +106,40 @@ final class RolloutReader {
         for (LocatedValue item : at.items()) {
             wave(item).filter(wave -> grows(item, wave, waves)).ifPresent(waves::add);
         }
-        waves.remove(RolloutSpec.Wave.ALL);
+        if (!waves.isEmpty() && waves.get(waves.size() - 1).equals(RolloutSpec.Wave.ALL)) {
+            waves.remove(waves.size() - 1);
+        }
         return waves;
     }
 
     private Optional<RolloutSpec.Wave> wave(LocatedValue at) {
         JsonNode value = at.value();
-        Matcher share = SHARE.matcher(value.asText());
-        boolean percent = share.matches();
-        int amount = percent ? Integer.parseInt(share.group(1)) : value.isInt() ? value.intValue() : 0;
-        if (amount >= 1 && amount <= (percent ? 100 : MAX_COPIES)) {
-            return Optional.of(new RolloutSpec.Wave(amount, percent));
+        if (value.isObject()) {
+            return waveByLabels(at);
+        }
+        Optional<RolloutSpec.Wave> wave = numberOrShare(value)
+                .filter(size -> size.amount() > 0)
+                .map(size -> new RolloutSpec.Wave(size.amount(), size.percent(), Map.of()));
+        if (wave.isPresent()) {
+            return wave;
         }
         checks.add(at.wrong(
-                value.isNumber() || value.isTextual() ? ErrorCodes.VALUE : ErrorCodes.TYPE,
+                errorCode(value),
                 "a wave is a whole number of copies from 1 to " + MAX_COPIES + ", or a whole share from 1% to 100%",
                 waveRemedy(value)));
         return Optional.empty();
+    }
+
+    private Optional<RolloutSpec.Wave> waveByLabels(LocatedValue at) {
+        String example = "Write it like {matchLabels: {ring: lab}}";
+        checks.fields(at, List.of("matchLabels"), List.of());
+        Optional<LocatedValue> selector = checks.required(at, "matchLabels", example);
+        selector.filter(labels -> labels.value().isObject() && labels.value().isEmpty())
+                .ifPresent(labels -> checks.add(
+                        labels.problem(ErrorCodes.VALUE, "is empty", "a wave names at least one label", example)));
+        return selector.map(checks::texts)
+                .map(labels -> new RolloutSpec.Wave(1, false, labels))
+                .filter(RolloutSpec.Wave::hasLabels);
     }
 
     private static String waveRemedy(JsonNode value) {
@@ -109,6 +155,7 @@ final class RolloutReader {
     /** Whether a wave can add copies to the earlier ones. A number and a share cannot be compared before the sites are known. */
     private boolean grows(LocatedValue at, RolloutSpec.Wave wave, List<RolloutSpec.Wave> earlier) {
         Optional<RolloutSpec.Wave> larger = earlier.stream()
+                .filter(other -> !other.hasLabels() && !wave.hasLabels())
                 .filter(other -> other.equals(RolloutSpec.Wave.ALL)
                         || (other.percent() == wave.percent() && other.amount() >= wave.amount()))
                 .findFirst();

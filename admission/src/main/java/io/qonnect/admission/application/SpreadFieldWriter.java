@@ -41,7 +41,9 @@ final class SpreadFieldWriter {
         ObjectNode at = spec.putObject("rollout");
         ArrayNode waves = at.putArray("waves");
         for (RolloutSpec.Wave wave : rollout.waves().isEmpty() ? List.of(RolloutSpec.Wave.ALL) : rollout.waves()) {
-            if (wave.percent()) {
+            if (wave.hasLabels()) {
+                wave.matchLabels().forEach(waves.addObject().putObject("matchLabels")::put);
+            } else if (wave.percent()) {
                 waves.add(wave.text());
             } else {
                 waves.add(wave.amount());
@@ -49,5 +51,9 @@ final class SpreadFieldWriter {
         }
         at.put("soak", rollout.soakSeconds() + "s")
                 .put("onFailure", rollout.onFailure().name());
+        RolloutSpec.Budget budget = rollout.maxFailures();
+        if (budget != null) {
+            at.set("maxFailures", budget.percent() ? at.textNode(budget.text()) : at.numberNode(budget.amount()));
+        }
     }
 }

@@ -52,7 +52,8 @@ public final class ChangeAdmission {
         this.current = namespace.version(key.name());
         Wish asked = wish(request, tenant, current, offset)
                 .published(request.headers().author(), at)
-                .withRollback(request.headers().rollback());
+                .withRollback(request.headers().rollback())
+                .withAtOnce(request.headers().atOnce());
         this.handover = new ObjectHandover(asked, request, namespace);
         this.limits = tenant.filter(any -> request.spec() != null)
                 .map(own -> new TenantAdmission(own, request, namespace, handover));

@@ -156,6 +156,9 @@ class SchemaTest {
         {clusters: all}           | {}
         {clusters: 2, standby: 1} | {}
         {clusters: 2}             | {waves: [0%]}
+        {clusters: 2}             | {waves: [{matchLabels: {ring: lab}}], maxFailures: 2%}
+        {clusters: 2}             | {waves: [{ring: lab}]}
+        {clusters: 2}             | {maxFailures: 101%}
         {clusters: 2}             | {waves: [101%]}
         {clusters: 2}             | {waves: ['2']}
         {clusters: 2}             | {soak: 5}

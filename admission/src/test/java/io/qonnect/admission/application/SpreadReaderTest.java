@@ -50,9 +50,10 @@ class SpreadReaderTest {
                 .isEqualTo(spec("{clusters: 2}", "{waves: [1, 25%], soak: 5m, onFailure: Rollback}")
                         .rollout())
                 .isEqualTo(new RolloutSpec(
-                        List.of(new RolloutSpec.Wave(1, false), new RolloutSpec.Wave(25, true)),
+                        List.of(new RolloutSpec.Wave(1, false, Map.of()), new RolloutSpec.Wave(25, true, Map.of())),
                         300,
-                        RolloutSpec.OnFailure.Rollback));
+                        RolloutSpec.OnFailure.Rollback,
+                        null));
     }
 
     @Test
@@ -98,6 +99,10 @@ class SpreadReaderTest {
             {waves: [0.25]}                      | VALUE     | waves[0]  | Write 25%
             {waves: ['2']}                       | VALUE     | waves[0]  | without quotes
             {waves: [null]}                      | TYPE      | waves[0]  | waves: [1, 25%]
+            {waves: [{matchLabels: {}}]}         | VALUE     | waves[0].matchLabels | ring: lab
+            {maxFailures: -1}                    | VALUE     | maxFailures | 2%
+            {maxFailures: 0.5%}                  | VALUE     | maxFailures | 2%
+            {maxFailures: [1]}                   | TYPE      | maxFailures | 2%
             {waves: [1, 1]}                      | VALUE     | waves[1]  | totals
             {waves: [50%, 3, 25%]}               | VALUE     | waves[2]  | totals
             {waves: [100%, 3]}                   | VALUE     | waves[1]  | totals

@@ -14,6 +14,7 @@ import io.qonnect.kb.decision.CronJobHandover;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +92,23 @@ class LocalCommandAdjusterTest {
 
         assertThat(!second.equals(first)).isEqualTo(restarts);
         assertThat(live(web).at("/spec/template")).isEqualTo(second);
+    }
+
+    @Test
+    void restartsPodsForAMountedFileThatChangesInWaves() throws ApiFailure {
+        ObjectNode web = deployment("", MOUNTS.formatted(""));
+        run(1, settings(1, false), web);
+        run(2, settings(2, false), web);
+        List<JsonNode> templates = new ArrayList<>(List.of(live(web).at("/spec/template")));
+        for (int content : List.of(2, 3, 3, 2)) {
+            reconciler.reconcile(
+                    command(templates.size() + 2, settings(content, false), web)
+                            .withRestartOn(List.of("ConfigMap/settings")),
+                    api.inventory(WEB.application()));
+            templates.add(live(web).at("/spec/template"));
+        }
+
+        assertThat(templates).map(templates::indexOf).containsExactly(0, 0, 2, 2, 4);
     }
 
     @Test

@@ -82,9 +82,14 @@ final class SpreadSectionFormatter {
         if (rollout != null) {
             lines.add("Rolls out to "
                     + rollout.waves().stream()
-                            .map(wave -> wave.text() + ", then ")
-                            .collect(Collectors.joining()) + "all copies; each wave soaks for " + rollout.soakSeconds()
+                            .map(wave -> DisplayFormatter.plain(wave.text()) + ", then ")
+                            .collect(Collectors.joining())
+                    + "all copies; each wave soaks for " + rollout.soakSeconds()
                     + " s. A failure "
+                    + (rollout.maxFailures() == null
+                            ? ""
+                            : "of the canary or of more than "
+                                    + rollout.maxFailures().text() + " ")
                     + (rollout.onFailure() == RolloutSpec.OnFailure.Rollback
                             ? "is rolled back."
                             : "halts the roll-out."));

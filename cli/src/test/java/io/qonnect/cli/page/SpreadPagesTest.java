@@ -72,7 +72,15 @@ class SpreadPagesTest {
                         .pending(List.of(PendingComponent.of(
                                 Slot.numbered("backend", 3), Map.of("TierMismatch", SITES), "backend fits nowhere")))
                         .rollout(new Rollout(
-                                Rollout.State.Halted, 5L, 7, 1, 3, List.of("till"), "till failed in shop-42", Map.of()))
+                                Rollout.State.Halted,
+                                5L,
+                                7,
+                                1,
+                                3,
+                                List.of("till"),
+                                "till failed in shop-42",
+                                Map.of(),
+                                List.of()))
                         .build());
         for (Copy copy : copies) {
             boolean fails = copy.cluster().equals("shop-42");

@@ -22,6 +22,7 @@ import io.qonnect.client.changes.seal.SealedKeyCheck;
 import io.qonnect.client.changes.warning.ChangeWarnings;
 import io.qonnect.client.changes.warning.DataWarnings;
 import io.qonnect.client.changes.warning.SiteLossWarnings;
+import io.qonnect.client.changes.warning.WaveWarnings;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.status.TenantLimitPredictor;
@@ -31,6 +32,7 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.SealedSpecs;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.ExpectedGeneration;
@@ -171,6 +173,7 @@ public final class ApplicationChangeService {
 
         List<Warning> warnings = new ArrayList<>(ChangeWarnings.of(admitted, view()));
         warnings.addAll(siteWarnings(admitted.wish()));
+        warnings.addAll(waveWarnings(admitted));
         warnings.addAll(dataWarnings(admitted));
         if (admitted.wish().wanted().filter(SealedSpecs::hasSealedValues).isPresent()
                 && context.sealing().isEmpty()) {
@@ -275,7 +278,25 @@ public final class ApplicationChangeService {
                 .isPresent();
         return wish.wanted()
                 .filter(spec -> isSpread)
-                .map(spec -> SiteLossWarnings.of(key, spec, context.placements()))
+                .map(spec ->
+                        SiteLossWarnings.of(key, wish.atOnce() ? spec.withRollout(null) : spec, context.placements()))
+                .orElse(List.of());
+    }
+
+    private List<Warning> waveWarnings(AdmissionResult admitted) {
+        Wish wish = admitted.wish();
+        AppKey key = wish.application();
+        return wish.wanted()
+                .filter(after -> after.rollout() != null && !wish.atOnce() && admitted.noEffect() == null)
+                .flatMap(after -> CurrentSpec.of(key, view().wishes())
+                        .map(before -> WaveWarnings.of(
+                                before,
+                                after,
+                                context.placements()
+                                        .decisionState()
+                                        .decision(key)
+                                        .map(Decision::rollout)
+                                        .orElse(null))))
                 .orElse(List.of());
     }
 }

@@ -100,6 +100,7 @@ public enum RunbookEntry {
     OTHER_DATA("A component may start on other data"),
     MOVE_CHANGES("A move would change how a component works"),
     CALLS_NOT_LINKED("Calls are not linked"),
+    SECRETS_GO_BACK("A rollback restores Secrets"),
     WAVES_SKIPPED("A change skips the waves"),
     COPIES_INDEPENDENT("Copies do not work as one"),
     NO_EFFECT("Input has no effect"),

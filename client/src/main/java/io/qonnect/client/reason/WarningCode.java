@@ -328,6 +328,16 @@ public enum WarningCode {
             RunbookEntry.WAVES_SKIPPED,
             "This version passes objects from or to <component>, so it reaches all copies of <component> at once, without waves.",
             "Pass the objects in a version that changes nothing else."),
+    SECRETS_GO_BACK(
+            Form.WARNING,
+            RunbookEntry.SECRETS_GO_BACK,
+            "If a wave fails, the rollback gives these Secrets their earlier values: <secrets>.",
+            "Keep those values valid until the roll-out is complete, or write onFailure: Pause."),
+    CHANGE_NOT_TRIED(
+            Form.NOTE,
+            RunbookEntry.WAVES_SKIPPED,
+            "The waves do not test the change of <objects>, because that change starts no pod.",
+            "Try the change at the first site, and hold the next wave with `pause` meanwhile."),
     ENTRY_CHANGED(
             Form.ADVICE,
             RunbookEntry.WAVES_SKIPPED,

@@ -81,7 +81,8 @@ class RolloutBackupTest {
                 Decision.change(new Stamp(1, 1), "term", "qonnect", Instant.EPOCH, "lead")
                         .application(SHOP)
                         .generation(generation)
-                        .rollout(new Rollout(state, baseline, generation, 2, 2, List.of("till"), "It fails.", Map.of()))
+                        .rollout(new Rollout(
+                                state, baseline, generation, 2, 2, List.of("till"), "It fails.", Map.of(), List.of()))
                         .build());
     }
 

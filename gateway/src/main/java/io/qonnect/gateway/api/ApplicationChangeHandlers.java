@@ -50,7 +50,8 @@ final class ApplicationChangeHandlers {
     private final Semaphore readers = new Semaphore(2);
 
     /** The body of a rollback request. A null generation means the version before the current one. */
-    record RollbackRequest(@Nullable Long generation) {}
+    record RollbackRequest(
+            @Nullable Long generation, @Nullable Boolean now) {}
 
     /** The request body that sets the weight of each placement objective, such as cost or energy. */
     static final class Weights extends LinkedHashMap<String, Double> {}
@@ -103,9 +104,17 @@ final class ApplicationChangeHandlers {
 
     ApiReply rollBack(ApiRequest request) {
         AppKey key = request.application();
-        Long generation = request.body(RollbackRequest.class).generation();
+        RollbackRequest body = request.body(RollbackRequest.class);
         ChangeContext context = context(request, request.rights());
-        return run(request, context, Rollback.of(context.versions(key), context.applications(), key, generation));
+        return run(
+                request,
+                context,
+                Rollback.of(
+                        context.versions(key),
+                        context.applications(),
+                        key,
+                        body.generation(),
+                        Boolean.TRUE.equals(body.now())));
     }
 
     ApiReply delete(ApiRequest request) {

@@ -9,6 +9,7 @@ import io.qonnect.client.changes.operation.ResumeApplication;
 import io.qonnect.client.changes.operation.ResumeDeletions;
 import io.qonnect.client.changes.operation.ResumeFailovers;
 import io.qonnect.client.changes.operation.RevokeCluster;
+import io.qonnect.client.changes.operation.SteerRollout;
 import io.qonnect.client.changes.operation.UncordonCluster;
 import io.qonnect.gateway.access.User;
 import io.qonnect.gateway.model.FederationModel;
@@ -73,6 +74,18 @@ public final class OperationDispatcher {
         byId.put("pauseApplication", order(changes, key -> new PauseApplication(key, true)));
         byId.put("unpauseApplication", order(changes, key -> new PauseApplication(key, false)));
 
+        byId.put(
+                "skipSite",
+                request -> changes.run(
+                        request,
+                        SteerRollout.skip(request.application(), request.name("cluster")),
+                        request.application()));
+        byId.put(
+                "promoteRollout",
+                request -> changes.run(
+                        request,
+                        SteerRollout.promote(request.application(), request.flag("full")),
+                        request.application()));
         byId.put("listHeldDeletions", new HeldDeletionHandlers(model)::list);
         byId.put(
                 "resumeDeletions",

@@ -27,9 +27,19 @@ class OpenApiTest {
         gateway.add(
                 Topics.KEYS, SealingStatus.KEY, TestRecords.sealingStatus(keys.newest(), keys.keyIds(), true, false));
         for (RequestGenerator.Request request : new RequestGenerator(1, BOOKINFO, "ratings", "fog-energy").valid()) {
-            // expect errors from three operations: the recorded topics have no earlier version to compare with, and no
-            // failure to resume from
-            int status = Map.of("getDiff", 404, "resumeApplication", 409, "resumeFederation", 409)
+            // expect errors from some operations: the recorded topics have no earlier version to compare with, and no
+            // failure or roll-out to act on
+            int status = Map.of(
+                            "getDiff",
+                            404,
+                            "resumeApplication",
+                            409,
+                            "resumeFederation",
+                            409,
+                            "skipSite",
+                            409,
+                            "promoteRollout",
+                            409)
                     .getOrDefault(request.operation(), request.method().equals("GET") ? 200 : 0);
             ApiClient.Reply reply = request.sendBy(gateway.as("admin"));
             if (status > 0) {

@@ -42,6 +42,8 @@ history APP -o json
 diff APP
 rollout status APP --watch=false
 rollout history APP
+rollout promote APP
+rollout skip APP edge-cost
 report --since 3650d -o json
 report APP --since 3650d
 report --by-month --since 3650d

@@ -211,13 +211,13 @@ class ApplicationResourceReconcilerTest {
         names.forEach(hub::delete);
         hub.pass(6);
         hub.order(
-                new OperatorOrder(OperatorOrder.Kind.ResumeNamespaceDeletions, null, null, Instant.EPOCH, "bank"),
+                new OperatorOrder(OperatorOrder.Kind.ResumeNamespaceDeletions, null, null, Instant.EPOCH, "bank", null),
                 "ann");
         hub.pass(3);
         assertThat(hub.held()).hasSize(6);
 
         hub.order(
-                new OperatorOrder(OperatorOrder.Kind.ResumeNamespaceDeletions, null, null, Instant.EPOCH, "shop"),
+                new OperatorOrder(OperatorOrder.Kind.ResumeNamespaceDeletions, null, null, Instant.EPOCH, "shop", null),
                 "ann");
         hub.pass(3);
         assertThat(hub.held()).isEmpty();

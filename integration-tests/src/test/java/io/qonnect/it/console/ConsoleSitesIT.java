@@ -84,6 +84,26 @@ class ConsoleSitesIT {
         }
     }
 
+    @Test
+    void skipsASite() {
+        try (RecordedGateway gateway = ShopFleet.rolledBack()) {
+            open(gateway, "admin", "/applications/shops/shops?do=skip");
+            browser.awaitText("dialog", "No wave waits");
+            browser.assertAccessible();
+            assertThat(browser.element("dialog footer .primary").isEnabled()).isFalse();
+
+            browser.element("dialog option[value='" + ShopFleet.FIRST + "']").click();
+            browser.patiently()
+                    .until(() -> browser.element("dialog footer .primary").isEnabled());
+            browser.element("dialog footer .primary").click();
+
+            browser.awaitText(".toast", "recorded");
+            assertThat(gateway.written())
+                    .singleElement()
+                    .satisfies(order -> assertThat(order.value()).contains("SkipSite", ShopFleet.FIRST));
+        }
+    }
+
     private void open(RecordedGateway gateway, String user, String path) {
         browser.driver().executeCdpCommand("Network.enable", Map.of());
         browser.driver()

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     accepted. A rollback to this version must fit into those limits again
  * @param interrupted only in a baseline that a restore has written: how far the next wish had come; otherwise null
  * @param rollback whether a rollback has published this version, so that its hooks do not run again
+ * @param atOnce whether this version skips its waves
  */
 @Value.Builder
 @RecordStyle
@@ -43,7 +44,8 @@ public record Wish(
         @Nullable ObjectTransfers transfers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> withinQuota,
         @Nullable InterruptedRollout interrupted,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rollback)
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean rollback,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean atOnce)
         implements WithWish {
 
     /** Returns a builder in which all other fields are empty, 0 or false. */
@@ -55,6 +57,7 @@ public record Wish(
                 .deleted(false)
                 .orphan(false)
                 .rollback(false)
+                .atOnce(false)
                 .withinQuota(List.of());
     }
 

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoreDifferences the fields that the agent sets when it creates an object, and then leaves to others
  * @param takeOver the objects that the component takes from other applications of its namespace, as {@code ObjectIds}
  *     names them, each with the name of that application
+ * @param restartOn the ConfigMaps and Secrets whose change restarts the pods that mount them, so that a wave tries the change
  * @param skipped objects that this version marks as skipped, as {@code ObjectIds} names them. If the component has such
  *     an object from an earlier version, the agent leaves the object running and stops managing it
  * @param sealed the real command if the action is {@link Action#Sealed}; otherwise null
@@ -77,6 +78,7 @@ public record Command(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean paused,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<IgnoredFields> ignoreDifferences,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> takeOver,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> restartOn,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped,
         @Nullable SealedCommand sealed,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> providers,
@@ -104,6 +106,7 @@ public record Command(
                 .paused(false)
                 .ignoreDifferences(List.of())
                 .takeOver(Map.of())
+                .restartOn(List.of())
                 .skipped(List.of())
                 .providers(Map.of())
                 .dataObjects(List.of())
@@ -152,6 +155,7 @@ public record Command(
         dataObjects = dataObjects == null ? List.of() : List.copyOf(dataObjects);
         shared = shared == null ? List.of() : List.copyOf(shared);
         keep = keep == null ? List.of() : List.copyOf(keep);
+        restartOn = restartOn == null ? List.of() : List.copyOf(restartOn);
         skipped = skipped == null ? List.of() : List.copyOf(skipped);
         images = images == null ? List.of() : List.copyOf(images);
         ignoreDifferences = ignoreDifferences == null ? List.of() : List.copyOf(ignoreDifferences);

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param components the components that get the wish in waves, sorted; all others got it at once
  * @param message what the roll-out waits for, or why it has stopped; null = nothing is unusual
  * @param leaving for each component, the sites that the wish takes away in waves, sorted. A site stays listed after its copy has ended, so that a rollback can restore the copy
+ * @param skipped the clusters that an operator has taken out of the waves, sorted
  */
 public record Rollout(
         State state,
@@ -29,7 +30,8 @@ public record Rollout(
         int waves,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> components,
         @Nullable String message,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> leaving) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, List<String>> leaving,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped) {
     /** The states of a roll-out. */
     public enum State {
         /** The wish is on its way, and has not proved itself yet. */
@@ -46,6 +48,7 @@ public record Rollout(
     }
 
     public Rollout {
+        skipped = skipped == null ? List.of() : List.copyOf(skipped);
         leaving = leaving == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(leaving));
         components = components == null ? List.of() : List.copyOf(components);
     }
@@ -59,5 +62,9 @@ public record Rollout(
     /** Returns the sites that the wish takes away from a component in waves. */
     public List<String> leavingSites(String component) {
         return leaving.getOrDefault(component, List.of());
+    }
+
+    public Rollout withSkipped(List<String> sites) {
+        return new Rollout(state, baseline, generation, wave, waves, components, message, leaving, sites);
     }
 }

@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
  *     decision. Null exactly when application is null
  * @param at wall clock of the sender; for display only
  * @param namespace for {@link Kind#ResumeNamespaceDeletions}, the namespace; else null
+ * @param cluster for {@link Kind#SkipSite}, the site; else null
  */
 public record OperatorOrder(
         Kind kind,
         @Nullable AppKey application,
         @Nullable Stamp seen,
         Instant at,
-        @Nullable String namespace) {
+        @Nullable String namespace,
+        @Nullable String cluster) {
 
     /** Kinds of orders. */
     public enum Kind {
@@ -43,6 +45,12 @@ public record OperatorOrder(
         Pause,
         /** Ends the pause of an application. */
         Unpause,
+        /** Takes a site out of the waves of the present roll-out. */
+        SkipSite,
+        /** Ends the soak of the present wave. */
+        Promote,
+        /** Gives the version of the present roll-out to all copies at once. */
+        PromoteFully,
 
         /** A kind that only a newer version of QONNECT knows. Such an order is ignored. */
         @JsonEnumDefaultValue

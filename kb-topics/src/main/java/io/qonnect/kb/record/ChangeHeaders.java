@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     null = the version is not from a backup
  * @param needConsent for a version from a backup, the hosts that it could call only with their owner's consent
  * @param rollback whether the record goes back to an earlier version
+ * @param atOnce whether the version skips its waves
  */
 @Value.Builder
 @RecordStyle
@@ -33,7 +34,8 @@ public record ChangeHeaders(
         Offers offers,
         @Nullable List<String> restoredTo,
         List<String> needConsent,
-        boolean rollback)
+        boolean rollback,
+        boolean atOnce)
         implements WithChangeHeaders {
     /**
      * The applications of the same owner and namespace from which a version may take objects without {@code adopt}.
@@ -59,6 +61,7 @@ public record ChangeHeaders(
     public static final String RESTORED_TO = "ce_restoredto";
     public static final String NEED_CONSENT = "ce_needconsent";
     public static final String ROLLBACK = "ce_rollback";
+    public static final String AT_ONCE = "ce_atonce";
     public static final ChangeHeaders NONE = ChangeHeaders.builder().build();
 
     public ChangeHeaders {
@@ -72,6 +75,7 @@ public record ChangeHeaders(
         return new ChangeHeadersBuilder()
                 .takeOver(false)
                 .rollback(false)
+                .atOnce(false)
                 .offers(Offers.NONE)
                 .needConsent(List.of());
     }
@@ -132,6 +136,9 @@ public record ChangeHeaders(
         }
         if (rollback) {
             headers.put(ROLLBACK, "true");
+        }
+        if (atOnce) {
+            headers.put(AT_ONCE, "true");
         }
         return headers;
     }

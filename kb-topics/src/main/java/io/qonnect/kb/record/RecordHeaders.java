@@ -177,7 +177,8 @@ public final class RecordHeaders {
                 entries(headers.lastHeader(ChangeHeaders.NEED_CONSENT))
                         .filter(host -> Stream.of(host.split("\\.", -1)).allMatch(DnsLabel::is))
                         .toList(),
-                "true".equals(truncatedValue(headers.lastHeader(ChangeHeaders.ROLLBACK))));
+                "true".equals(truncatedValue(headers.lastHeader(ChangeHeaders.ROLLBACK))),
+                "true".equals(truncatedValue(headers.lastHeader(ChangeHeaders.AT_ONCE))));
     }
 
     /** Decodes a list of names that commas separate. Anything that is not a name is left out. */

@@ -27,7 +27,8 @@ class DecisionKindTest {
     static Stream<DecisionBuilder> withSpread() {
         Slot second = new Slot("web", "2");
         return Stream.of(
-                change().rollout(new Rollout(Rollout.State.Complete, 1L, 1, 0, 0, List.of(), null, Map.of())),
+                change().rollout(
+                                new Rollout(Rollout.State.Complete, 1L, 1, 0, 0, List.of(), null, Map.of(), List.of())),
                 change().copies(List.of(copy().slotId("@a").build())),
                 change().copies(List.of(
                         copy().clusterValues(Map.of("name", "a")).build())),

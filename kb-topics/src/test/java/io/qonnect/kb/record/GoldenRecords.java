@@ -99,7 +99,7 @@ final class GoldenRecords {
         all.put("report-node", nodeReport());
         putLinks(all);
         all.put("event", event());
-        all.put("order", new OperatorOrder(OperatorOrder.Kind.Resume, Bookinfo.KEY, STAMP, AT, null));
+        all.put("order", new OperatorOrder(OperatorOrder.Kind.Resume, Bookinfo.KEY, STAMP, AT, null, null));
         all.put("dead-letter", deadLetter());
         return all;
     }

@@ -26,6 +26,7 @@ final class AppState {
     final ServiceReadings readings = new ServiceReadings();
     final TrafficReadings traffic = new TrafficReadings();
     final PauseOrders pauseOrders = new PauseOrders();
+    final RolloutOrders rolloutOrders = new RolloutOrders();
     final RolloutWishes rolloutWishes = new RolloutWishes();
     int partition = -1;
 

@@ -205,6 +205,7 @@ final class ApplicationStore {
         state.decision = decision;
         sites.replace(old, decision);
         state.pauseOrders.onDecision(old, decision);
+        state.rolloutOrders.onDecision(old, decision);
         state.resumeOrders.onDecision(decision);
         state.strays.removeIf(state::isDecided);
         maybeDeleted.add(state.key);

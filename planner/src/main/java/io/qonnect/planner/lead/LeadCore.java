@@ -106,6 +106,8 @@ public final class LeadCore {
             resume(arrival, read);
         } else if (input instanceof LeadInput.PauseRequested read) {
             pause(arrival, read);
+        } else if (input instanceof LeadInput.RolloutSteered read) {
+            steer(arrival, read);
         } else if (input instanceof LeadInput.ServiceLevelRead read) {
             onReading(arrival, read.reading());
         } else {
@@ -232,6 +234,14 @@ public final class LeadCore {
         AppState state = applications.state(order.application(), arrival.nanos());
         state.pauseOrders.onOrder(order);
         touch(state, arrival);
+    }
+
+    private void steer(InputArrival arrival, LeadInput.RolloutSteered read) {
+        AppState state = applications.state(read.application(), arrival.nanos());
+        if (state.rolloutOrders.onOrder(read.order())) {
+            emit(List.of(decisionEvents.steered(arrival.at(), read.order(), read.author())));
+            touch(state, arrival);
+        }
     }
 
     private void touch(AppState state, InputArrival arrival) {

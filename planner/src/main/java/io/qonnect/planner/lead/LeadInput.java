@@ -8,6 +8,7 @@ import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.reading.ServiceReading;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.score.ScoreSheet;
@@ -180,4 +181,10 @@ public sealed interface LeadInput {
      * inputs, and also at the time that {@link LeadEffect.WakeAt} requested.
      */
     record EndOfBatch() implements LeadInput {}
+
+    /** An operator ran {@code qonnect rollout skip} or {@code promote}. */
+    record RolloutSteered(
+            AppKey application,
+            OperatorOrder order,
+            @Nullable String author) implements LeadInput {}
 }

@@ -292,6 +292,7 @@ final class PlanningLoop {
                         state.omittedClusters,
                         Set.copyOf(state.strays),
                         state.resumeOrders.isOrderedFor(state.decision),
+                        state.rolloutOrders.steering(state.decision, state.wish),
                         state.pauseOrders.wanted(state.decision),
                         others(state.wish),
                         state.timestamps,

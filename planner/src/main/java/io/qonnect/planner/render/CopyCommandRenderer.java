@@ -6,7 +6,9 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.ObjectScope;
+import io.qonnect.kb.application.SpreadObjects;
 import io.qonnect.kb.application.Wish;
+import io.qonnect.kb.application.manifest.ConfigReferenceFinder;
 import io.qonnect.kb.application.manifest.ToolMarks;
 import io.qonnect.kb.command.Command;
 import io.qonnect.kb.decision.Copy;
@@ -15,8 +17,10 @@ import io.qonnect.kb.name.AppKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Renders the command of a copy, including the objects that its component shares with other components. */
 public final class CopyCommandRenderer {
@@ -53,7 +57,8 @@ public final class CopyCommandRenderer {
         Command whole =
                 render.apply(component.withManifests(manifests).withIgnoreDifferences(ignoredFields(spec, component)));
         List<JsonNode> all = whole.objects();
-        return whole.withObjects(all.subList(shared, all.size()), all.subList(0, shared), objects.held());
+        return whole.withObjects(all.subList(shared, all.size()), all.subList(0, shared), objects.held())
+                .withRestartOn(spec.rollout() == null ? List.of() : mountedBySpread(spec, all));
     }
 
     /**
@@ -110,5 +115,13 @@ public final class CopyCommandRenderer {
                     .forEach(binding -> providers.put(binding.provider(), binding.cluster()));
         }
         return command.withProviders(providers);
+    }
+
+    /** Returns the objects that spread components mount. Every component that shares such an object names it, since any of them may write it first. */
+    private static List<String> mountedBySpread(ApplicationSpec spec, List<JsonNode> objects) {
+        Set<String> mounted = SpreadObjects.of(spec)
+                .flatMap(object -> ConfigReferenceFinder.mounted(object.at("/spec/template")).stream())
+                .collect(Collectors.toSet());
+        return objects.stream().map(ObjectIds::of).filter(mounted::contains).toList();
     }
 }

@@ -6,14 +6,19 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.report.ComponentReport;
+import io.qonnect.kb.report.StartObstacle;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +26,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param commanded the slots that are to run the new version
  * @param updated the slots whose clusters have reported the new version
- * @param slots the number of slots with a running copy, for each component that gets the version in waves, or else for each
+ * @param slots the clusters of the slots with a running copy, for each component that gets the version in waves, or else for each
  *     that has several slots
  * @param behind the clusters that are to run the new version and last reported another, each with that generation
+ * @param troubled the sites that the waves have passed although the version does not run there. They do not count as updated
  * @param leaving the sites that the version takes away in waves, which are not among the slots
  * @param left how many of these have lost their copy
  */
 public record RolloutCount(
-        int commanded, int updated, Map<String, Integer> slots, List<String> behind, int leaving, int left) {
+        int commanded,
+        int updated,
+        Map<String, List<String>> slots,
+        List<String> behind,
+        List<ReportedCopy> troubled,
+        int leaving,
+        int left) {
     /**
      * Counts the copies of a decision.
      *
@@ -44,7 +56,8 @@ public record RolloutCount(
                 : Set.copyOf(rollout.components());
         Set<Slot> leaving = new HashSet<>();
         rollout.leaving().forEach((component, sites) -> sites.forEach(site -> leaving.add(Slot.site(component, site))));
-        Set<Slot> slots = new HashSet<>();
+        Map<Slot, String> slots = new HashMap<>();
+        List<ReportedCopy> troubled = new ArrayList<>();
         Set<Slot> commanded = new HashSet<>();
         Set<Slot> updated = new HashSet<>();
         Set<String> behind = new TreeSet<>();
@@ -65,12 +78,19 @@ public record RolloutCount(
                     && decision.pending(copy.slot()) == null) {
                 continue;
             }
-            slots.add(copy.slot());
+            slots.put(copy.slot(), copy.cluster());
             if (isCommanded) {
                 commanded.add(copy.slot());
             }
             Long reported = ReportedCopy.generationIn(reports.apply(copy));
-            if (Objects.equals(reported, rollout.generation())) {
+            ReportedCopy seen = new ReportedCopy(copy, reports.apply(copy));
+            if (isCommanded
+                    && copy.slot().isSite()
+                    && rollout.wave() > 0
+                    && !rollout.isStalled()
+                    && trouble(seen).isPresent()) {
+                troubled.add(seen);
+            } else if (Objects.equals(reported, rollout.generation())) {
                 updated.add(copy.slot());
             } else if (reported != null && isCommanded) {
                 behind.add(copy.cluster() + " (generation " + reported + ")");
@@ -79,10 +99,47 @@ public record RolloutCount(
         return new RolloutCount(
                 commanded.size(),
                 updated.size(),
-                slots.stream().collect(Collectors.toMap(Slot::component, any -> 1, Integer::sum)),
+                slots.entrySet().stream()
+                        .collect(Collectors.groupingBy(
+                                slot -> slot.getKey().component(),
+                                Collectors.mapping(Map.Entry::getValue, Collectors.toList()))),
                 List.copyOf(behind),
+                troubled,
                 leaving.size(),
                 left);
+    }
+
+    private static Optional<String> trouble(ReportedCopy copy) {
+        return Optional.ofNullable(copy.report())
+                .filter(report -> !copy.isAvailable() && !report.hasNormalWaitReason())
+                .map(ComponentReport::reason);
+    }
+
+    /** Returns a clause that names the troubled sites, with a leading semicolon; empty = there are none. */
+    public String troubleClause() {
+        return troubled.isEmpty()
+                ? ""
+                : "; it does not run in "
+                        + ClusterNameList.of(troubled.stream()
+                                .map(site -> site.copy().cluster() + " ("
+                                        + trouble(site).orElseThrow() + ")")
+                                .distinct()
+                                .toList());
+    }
+
+    /** Whether a component has troubled sites, each of which is itself at fault, skipped or within the budget. */
+    public boolean toleratesTroubleOf(String component, Rollout rollout, RolloutSpec spec) {
+        List<ReportedCopy> sites = troubled.stream()
+                .filter(site -> site.copy().component().equals(component))
+                .toList();
+        long failed = sites.stream()
+                .filter(site -> !rollout.skipped().contains(site.copy().cluster()))
+                .flatMap(site -> Stream.ofNullable(site.report()))
+                .filter(report ->
+                        StartObstacle.of(report.reason(), report.message()).isEmpty())
+                .count();
+        int all = slots.getOrDefault(component, List.of()).size();
+        return !sites.isEmpty() && sites.size() < all && failed <= spec.allowedFailures(all);
     }
 
     /** Returns a clause that names the clusters that are behind, with a leading semicolon; empty = there are none. */
@@ -99,15 +156,16 @@ public record RolloutCount(
 
     /** Returns the number of all copies that the version is to reach. */
     public int copies() {
-        return slots.values().stream().mapToInt(Integer::intValue).sum();
+        return slots.values().stream().mapToInt(List::size).sum();
     }
 
-    /** Returns how many copies have the version after a wave, counted from 1. */
-    public int after(int wave, Rollout rollout, RolloutSpec spec) {
+    /** Returns how many copies have the version after a wave, counted from 1, given the declared labels of each cluster. */
+    public int after(int wave, Rollout rollout, RolloutSpec spec, Function<String, Map<String, String>> labels) {
         return wave >= rollout.waves()
                 ? copies()
                 : slots.values().stream()
-                        .mapToInt(copies -> spec.copiesAfter(wave, copies))
+                        .mapToInt(clusters -> spec.copiesAfter(
+                                wave, clusters.stream().map(labels).toList()))
                         .sum();
     }
 }

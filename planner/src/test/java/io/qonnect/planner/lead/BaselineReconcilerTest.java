@@ -63,7 +63,7 @@ class BaselineReconcilerTest {
     private void decide(long generation, @Nullable Long baseline) {
         Rollout.State state = Objects.equals(baseline, generation) ? Rollout.State.Complete : Rollout.State.Progressing;
         decide(next().generation(generation)
-                .rollout(new Rollout(state, baseline, generation, 1, 2, List.of(), null, Map.of())));
+                .rollout(new Rollout(state, baseline, generation, 1, 2, List.of(), null, Map.of(), List.of())));
     }
 
     private DecisionBuilder next() {

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the lead does for leads of releases without {@code spread}. The log is written by hand. */
 class EarlierLeadTest {
-    private static final Rollout ROLLOUT = new Rollout(Rollout.State.Complete, 1L, 1, 0, 0, List.of(), null, Map.of());
+    private static final Rollout ROLLOUT =
+            new Rollout(Rollout.State.Complete, 1L, 1, 0, 0, List.of(), null, Map.of(), List.of());
 
     private final LeadCore core = new LeadCore(LeadCoreSettings.defaults("qonnect", "lead-2"));
     private final List<Decision> log = new ArrayList<>();

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class SiblingGateTest {
     private static final long DELAY = 30;
     private static final long OPEN = Long.MIN_VALUE;
-    private static final Rollout ROLLOUT = new Rollout(Rollout.State.Complete, 1L, 1, 0, 0, List.of(), null, Map.of());
+    private static final Rollout ROLLOUT =
+            new Rollout(Rollout.State.Complete, 1L, 1, 0, 0, List.of(), null, Map.of(), List.of());
 
     private final SiblingGate gate = new SiblingGate(Duration.ofNanos(DELAY));
     private final DecisionLogReducer reducer = new DecisionLogReducer();

@@ -70,7 +70,8 @@ class BaselineOutputTest {
                         .generation(2)
                         .copies(List.of(copies))
                         .choices(List.of())
-                        .rollout(new Rollout(Rollout.State.Progressing, 1L, 2, 1, 2, List.of("front"), null, Map.of()))
+                        .rollout(new Rollout(
+                                Rollout.State.Progressing, 1L, 2, 1, 2, List.of("front"), null, Map.of(), List.of()))
                         .build(),
                 null);
     }

@@ -152,6 +152,10 @@ final class RecordDecoder {
         Stamp seen = order.seen();
         return switch (order.kind()) {
             case Resume -> new LeadInput.ResumeRequested(application, seen, author);
+            case SkipSite, Promote, PromoteFully ->
+                application == null || (order.cluster() != null && !DnsLabel.is(order.cluster()))
+                        ? null
+                        : new LeadInput.RolloutSteered(application, order, author);
             case Pause, Unpause ->
                 application == null || seen == null
                         ? null

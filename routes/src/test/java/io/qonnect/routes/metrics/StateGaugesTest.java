@@ -16,13 +16,14 @@ import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.planner.lead.LeadFixture;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class StateGaugesTest {
-    private static final RolloutSpec WAVES =
-            new RolloutSpec(List.of(new RolloutSpec.Wave(1, false)), 600, RolloutSpec.OnFailure.Rollback);
+    private static final RolloutSpec WAVES = new RolloutSpec(
+            List.of(new RolloutSpec.Wave(1, false, Map.of())), 600, RolloutSpec.OnFailure.Rollback, null);
 
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final StateGauges gauges = new StateGauges();

@@ -3,6 +3,7 @@ package io.qonnect.streams.intake;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.change.CurrentVersion;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.RolloutSpec;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.RecordHeaders;
@@ -59,6 +60,10 @@ final class EarlierExportCheck {
     private static final Map<String, Predicate<ApplicationSpec>> FIELDS_OF_REVISION_2 = new TreeMap<>(Map.of(
             "hooks",
             ApplicationSpec::ordersHooks,
+            "maxFailures",
+            spec -> spec.rollout() != null && spec.rollout().maxFailures() != null,
+            "waves by label",
+            spec -> spec.rollout() != null && spec.rollout().waves().stream().anyMatch(RolloutSpec.Wave::hasLabels),
             "namespaceLabels",
             spec -> spec.components().stream()
                     .anyMatch(component -> !component.namespaceLabels().isEmpty()),

@@ -62,10 +62,14 @@ public final class CommandChangeTracker {
                 due.add(id);
             }
         }
+        List<String> restarting =
+                command.restartOn().stream().filter(due::contains).toList();
         for (JsonNode object : command.objects()) {
             // the pods of such a workload see a changed file only after a restart
             if (ObsoleteObjectFinder.isWorkload(ObjectRef.of(object))
-                    && !Collections.disjoint(due, ConfigReferenceFinder.bySubPath(object.at("/spec/template")))) {
+                    && (!Collections.disjoint(due, ConfigReferenceFinder.bySubPath(object.at("/spec/template")))
+                            || !Collections.disjoint(
+                                    restarting, ConfigReferenceFinder.mounted(object.at("/spec/template"))))) {
                 due.add(ObjectIds.of(object));
             }
         }

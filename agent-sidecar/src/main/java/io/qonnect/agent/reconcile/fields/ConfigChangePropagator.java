@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A kubelet stops watching an object once it has seen that the object is immutable. It then serves the cached
  * content to every pod, including new ones, for as long as any pod on its node refers to the name. So when an immutable
  * object changes, pods get the new content from a copy with a different name. Files that are mounted with a
- * {@code subPath} are never updated, so their pods are restarted.
+ * {@code subPath} are never updated, so their pods are restarted. So are all pods that mount an object of {@link Command#restartOn}.
  *
  * <p>Annotations of the live object record the name of the copy and the revision that triggers the restart. An object
  * that has never changed has neither annotation, and its pods stay as they are.
@@ -38,6 +38,9 @@ public final class ConfigChangePropagator {
      * templates that mount the object with a {@code subPath}, so that a change restarts their pods.
      */
     private static final String REVISION = "qonnect.io/config-revision";
+
+    /** Like {@link #REVISION}, for every kind of mount. Only changes under {@link Command#restartOn} count, so adding waves restarts nothing. */
+    private static final String MOUNT_REVISION = "qonnect.io/mount-revision";
 
     /** Annotation with the name of the renamed copy of a ConfigMap or Secret that pods read instead of the original. */
     private static final String READ_AS = "qonnect.io/read-as";
@@ -116,6 +119,10 @@ public final class ConfigChangePropagator {
         String revision = changes
                 ? command.stamp().text()
                 : liveAnnotations.path(REVISION).asText();
+        String mountRevision = liveAnnotations.path(MOUNT_REVISION).asText();
+        if (changes) {
+            mountRevision = command.restartOn().contains(ref.id()) ? revision : "";
+        }
         String readAs = liveAnnotations.path(READ_AS).asText();
         if (changes && existing.path("immutable").asBoolean()) {
             readAs = prefix(ref) + command.stamp().epoch() + "-"
@@ -130,16 +137,19 @@ public final class ConfigChangePropagator {
         for (JsonNode workload : objects) {
             String path = OwnershipLabeler.template(ObjectRef.of(workload));
             if (path != null && workload.at(path) instanceof ObjectNode template) {
-                if (!revision.isEmpty()
+                String awaited =
+                        ConfigReferenceFinder.bySubPath(template).contains(ref.id()) ? revision : mountRevision;
+                if (!awaited.isEmpty()
                         && ObsoleteObjectFinder.isWorkload(ObjectRef.of(workload))
-                        && ConfigReferenceFinder.bySubPath(template).contains(ref.id())) {
+                        && ConfigReferenceFinder.mounted(template).contains(ref.id())) {
                     ObjectNode annotations = template.withObject("/metadata/annotations");
-                    annotations.put(REVISION, (annotations.path(REVISION).asText() + " " + revision).strip());
+                    annotations.put(REVISION, (annotations.path(REVISION).asText() + " " + awaited).strip());
                 }
                 read |= !readAs.isEmpty() && ConfigReferenceFinder.redirect(template, ref.id(), readAs);
             }
         }
         annotate(object, REVISION, revision);
+        annotate(object, MOUNT_REVISION, mountRevision);
         annotate(object, READ_AS, readAs);
         copy.withObject("/metadata").put("name", readAs).remove(List.of("labels", "annotations"));
         return read ? copy : null;

@@ -19,6 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -45,6 +46,9 @@ public class RollbackCommand extends BaseCommand {
     @Nullable
     Long generation;
 
+    @Option(names = "--now", description = "Give it to all copies at once, without waves.")
+    boolean now;
+
     @Mixin
     NamespaceOption namespace = new NamespaceOption();
 
@@ -61,7 +65,7 @@ public class RollbackCommand extends BaseCommand {
         AppKey key = named.key();
         ChangeContext context = options.change(connection);
         FederationView view = context.applications();
-        Rollback rollback = Rollback.of(named.collector(), view, key, generation);
+        Rollback rollback = Rollback.of(named.collector(), view, key, generation, now);
         long to = rollback.to().generation();
         if (options.isDryRun()) {
             if (options.output == PublishCommand.Output.text) {

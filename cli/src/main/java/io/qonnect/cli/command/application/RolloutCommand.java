@@ -28,8 +28,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rollout",
-        description = "Follows, lists and undoes the versions of an application, in kubectl's words.",
-        subcommands = {RolloutCommand.Status.class, RolloutCommand.History.class, RolloutCommand.Undo.class},
+        description = "Follows, steers, lists and undoes the versions of an application, in kubectl's words.",
+        subcommands = {
+            RolloutCommand.Status.class,
+            RolloutCommand.History.class,
+            RolloutCommand.Undo.class,
+            SteerRolloutCommand.Skip.class,
+            SteerRolloutCommand.Promote.class
+        },
         footer = {"", "Example:", "  qonnect rollout status bookinfo"})
 public final class RolloutCommand extends BaseCommand {
     @Override

@@ -127,7 +127,8 @@ public record DryRunResult(
                                 dataRemark(sheet.application().component(name), before.orElse(null), after, clusters)),
                 List.of(),
                 List.of(),
-                wanted.map(spec -> WavePlan.of(spec, planned.inWaves(), after)).orElse(List.of()));
+                wanted.map(spec -> WavePlan.of(spec, planned.inWaves(), after, clusters))
+                        .orElse(List.of()));
     }
 
     /**

@@ -23,7 +23,7 @@ public record PauseApplication(AppKey application, boolean paused) implements Or
         OperatorOrder.Kind kind = paused ? OperatorOrder.Kind.Pause : OperatorOrder.Kind.Unpause;
         Stamp seen = context.decision(application).stamp();
         return new Plan<>(
-                new OperatorOrder(kind, application, seen, context.access().now(), null), List.of());
+                new OperatorOrder(kind, application, seen, context.access().now(), null, null), List.of());
     }
 
     /** Whether the lead has decided so already. A caller that needs no receipt may then leave the order unsent. */

@@ -31,7 +31,7 @@ public record ResumeApplication(AppKey application) implements OrderOperation {
         }
         Instant now = context.access().now();
         return new Plan<>(
-                new OperatorOrder(OperatorOrder.Kind.Resume, application, decision.stamp(), now, null),
+                new OperatorOrder(OperatorOrder.Kind.Resume, application, decision.stamp(), now, null, null),
                 PlacementBlockers.failureMessages(decision).stream()
                         .map(WarningCode.FAILURE_RETRIED::of)
                         .toList());

@@ -31,7 +31,7 @@ public record ResumeDeletions(@Nullable String namespace) implements OrderOperat
         OperatorOrder.Kind kind =
                 namespace == null ? OperatorOrder.Kind.ResumeDeletions : OperatorOrder.Kind.ResumeNamespaceDeletions;
         return new Plan<>(
-                new OperatorOrder(kind, null, null, context.access().now(), namespace),
+                new OperatorOrder(kind, null, null, context.access().now(), namespace, null),
                 context.viewIfAllowed(ViewTopic.Applications, ViewTopic.Events)
                         .map(this::warnings)
                         .orElse(List.of()));

@@ -23,7 +23,7 @@ public record ResumeFailovers() implements OrderOperation {
                         () -> RequestFailed.notAccepted("No mass-failure stop holds: there is nothing to resume."));
         return new Plan<>(
                 new OperatorOrder(
-                        OperatorOrder.Kind.Resume, null, null, context.access().now(), null),
+                        OperatorOrder.Kind.Resume, null, null, context.access().now(), null, null),
                 List.of(WarningCode.FAILOVERS_RESUMED.of(stop)));
     }
 }

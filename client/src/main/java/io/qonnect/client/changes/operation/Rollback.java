@@ -25,9 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param from the current version; the rollback is refused if another change replaces it first
  * @param to the version whose content is published
  * @param content that content, prepared for export; it contains the values of Secrets
+ * @param atOnce whether the version skips its waves
  */
 public record Rollback(
-        AppKey application, ApplicationVersionMetadata from, ApplicationVersionMetadata to, ApplicationSpec content)
+        AppKey application,
+        ApplicationVersionMetadata from,
+        ApplicationVersionMetadata to,
+        ApplicationSpec content,
+        boolean atOnce)
         implements ApplicationOperation {
     /**
      * Plans a rollback.
@@ -37,10 +42,14 @@ public record Rollback(
      * @throws RequestFailed NotAccepted when there is no such version
      */
     public static Rollback of(
-            ApplicationVersionCollector collector, FederationView view, AppKey key, @Nullable Long generation) {
+            ApplicationVersionCollector collector,
+            FederationView view,
+            AppKey key,
+            @Nullable Long generation,
+            boolean atOnce) {
         VersionHistory versions = VersionHistory.of(collector, key);
         ApplicationVersionMetadata to = generation == null ? versions.previous() : versions.at(generation);
-        return new Rollback(key, versions.current(), to, StoredSpecReader.written(view, versions.wish(to)));
+        return new Rollback(key, versions.current(), to, StoredSpecReader.written(view, versions.wish(to)), atOnce);
     }
 
     /**
@@ -63,7 +72,9 @@ public record Rollback(
                     throw ChangeRefusal.of(application, List.of(problem));
                 });
         return ChangeRefusal.require(ApplicationChange.republishing(
-                application, content, context.headersBasedOn(from.generation()).withRollback(true)));
+                application,
+                content,
+                context.headersBasedOn(from.generation()).withRollback(true).withAtOnce(atOnce)));
     }
 
     @Override

@@ -1,17 +1,21 @@
 package io.qonnect.client.status.component;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.client.store.CurrentSpec;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.RolloutSpec;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.planner.status.ClusterNameList;
 import io.qonnect.planner.status.RolloutCount;
 import io.qonnect.planner.status.RolloutPhase;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param soakSeconds for how long the copies of a wave must be Available; null = the application has no {@code rollout}
  * @param onFailure what follows when a copy fails; null = the application has no {@code rollout}
  * @param copiesAfter for each wave, how many of the copies have the version after it
+ * @param skipped the sites that an operator has taken out of the waves
+ * @param maxFailures the budget, such as {@code 2%}; null = there is none
  */
 public record RolloutStatus(
         Rollout.State state,
@@ -50,7 +56,9 @@ public record RolloutStatus(
         @Nullable String command,
         @Nullable Long soakSeconds,
         RolloutSpec.@Nullable OnFailure onFailure,
-        List<Integer> copiesAfter) {
+        List<Integer> copiesAfter,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> skipped,
+        @Nullable String maxFailures) {
 
     /** Returns the roll-out of an application; empty = the application has no spread component. */
     public static Optional<RolloutStatus> of(FederationView view, AppKey application) {
@@ -65,11 +73,7 @@ public record RolloutStatus(
 
     private static RolloutStatus of(
             FederationView view, AppKey application, Decision decision, Rollout rollout, @Nullable RolloutSpec spec) {
-        RolloutCount count = RolloutCount.of(
-                decision,
-                rollout,
-                copy -> view.report(copy.cluster(), application.component(copy.component()))
-                        .orElse(null));
+        RolloutCount count = count(view, application, decision, rollout);
         Long from = Objects.equals(rollout.baseline(), rollout.generation()) ? null : rollout.baseline();
         RolloutPhase phase = RolloutPhase.of(decision);
         boolean paused = phase == RolloutPhase.Paused;
@@ -77,9 +81,11 @@ public record RolloutStatus(
         String inWave = rollout.wave() == 0 ? "" : " in " + wave;
         String have = count.updated() + " of " + DisplayFormatter.count(count.copies(), "copy", "copies")
                 + (count.updated() == 1 ? " has" : " have") + " generation " + rollout.generation()
-                + count.leavingClause();
+                + count.leavingClause() + count.troubleClause()
+                + (rollout.skipped().isEmpty() ? "" : "; skipped: " + ClusterNameList.of(rollout.skipped()));
         String text = switch (rollout.state()) {
-            case Complete -> "generation " + rollout.generation() + " is rolled out" + count.behindClause();
+            case Complete ->
+                "generation " + rollout.generation() + " is rolled out" + count.behindClause() + count.troubleClause();
             case Progressing -> (rollout.wave() == 0 ? "" : wave + (paused ? ", paused: " : ": ")) + have;
             case RolledBack ->
                 "generation " + rollout.generation() + " failed" + inWave + ", and was rolled back to generation "
@@ -105,8 +111,42 @@ public record RolloutStatus(
                 spec == null
                         ? List.of()
                         : IntStream.rangeClosed(1, rollout.waves())
-                                .mapToObj(each -> count.after(each, rollout, spec))
-                                .toList());
+                                .mapToObj(each -> count.after(
+                                        each,
+                                        rollout,
+                                        spec,
+                                        cluster -> Optional.ofNullable(
+                                                        view.clusters().get(cluster))
+                                                .map(ClusterRegistration::labels)
+                                                .orElse(Map.of())))
+                                .toList(),
+                rollout.skipped(),
+                Optional.ofNullable(spec)
+                        .map(RolloutSpec::maxFailures)
+                        .map(RolloutSpec.Budget::text)
+                        .orElse(null));
+    }
+
+    private static RolloutCount count(FederationView view, AppKey application, Decision decision, Rollout rollout) {
+        return RolloutCount.of(
+                decision,
+                rollout,
+                copy -> view.report(copy.cluster(), application.component(copy.component()))
+                        .orElse(null));
+    }
+
+    /** Whether the roll-out of a component is complete although some sites do not run the version, so that nobody waits for them. */
+    public static boolean leavesSitesBehind(FederationView view, AppKey application, String component) {
+        Decision decision = view.decisionState().decision(application).orElse(null);
+        Rollout rollout = decision == null ? null : decision.rollout();
+        RolloutSpec spec = CurrentSpec.of(application, view.wishes())
+                .map(ApplicationSpec::rollout)
+                .orElse(null);
+        return decision != null
+                && rollout != null
+                && spec != null
+                && rollout.state() == Rollout.State.Complete
+                && count(view, application, decision, rollout).toleratesTroubleOf(component, rollout, spec);
     }
 
     /** Whether the roll-out goes on only after {@code qonnect resume} or with a new version. */

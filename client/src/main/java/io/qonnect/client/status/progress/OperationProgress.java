@@ -131,6 +131,15 @@ public record OperationProgress(
         if (progress.outcome() == Outcome.Done && hooks != null && hooks.stage() != HookStage.Done) {
             return of(Outcome.Waiting, "waiting for its hooks");
         }
+        if (progress.outcome() == Outcome.Done
+                && components.stream().anyMatch(one -> RolloutStatus.leavesSitesBehind(view, key, one.component()))) {
+            return of(
+                    Outcome.Done,
+                    Stream.concat(
+                                    progress.sentences().stream(),
+                                    RolloutStatus.of(view, key).map(done -> "roll-out: " + done.describe()).stream())
+                            .toList());
+        }
         return rollout.filter(any -> progress.outcome() == Outcome.Waiting || progress.outcome() == Outcome.Done)
                 .map(progress::during)
                 .orElse(progress);
@@ -179,7 +188,8 @@ public record OperationProgress(
         if (component.state() == AppState.Pending) {
             return Optional.of(pending(component));
         }
-        if (!List.of(AppState.Serving, AppState.Retiring, AppState.Partial).contains(component.state())) {
+        if (!List.of(AppState.Serving, AppState.Retiring, AppState.Partial).contains(component.state())
+                && !RolloutStatus.leavesSitesBehind(view, component.application(), component.component())) {
             return Optional.of(line(component));
         }
         return Optional.ofNullable(data)

@@ -77,7 +77,8 @@ class SpreadChecksTest {
 
     @Test
     void aRollbackIsAProblemThatResumeRetries() {
-        RolloutSpec waves = new RolloutSpec(List.of(new RolloutSpec.Wave(1, false)), 5, RolloutSpec.OnFailure.Rollback);
+        RolloutSpec waves = new RolloutSpec(
+                List.of(new RolloutSpec.Wave(1, false, Map.of())), 5, RolloutSpec.OnFailure.Rollback, null);
         LedFleet fleet = new LedFleet(4)
                 .publish(ALL, 1, waves)
                 .settle()

@@ -121,7 +121,7 @@ class SpreadWhatIfTest {
                 .decided(
                         "shop",
                         decision -> decision.generation(2)
-                                .rollout(new Rollout(state, 1L, 2, 1, 3, List.of("web"), null, Map.of())));
+                                .rollout(new Rollout(state, 1L, 2, 1, 3, List.of("web"), null, Map.of(), List.of())));
 
         WhatIfAnswer answer = ask(WhatIfQuestion.of(new WhatIfQuestion.AddedCluster("shop-9", "shop-1")));
 

@@ -49,7 +49,11 @@ class SpreadStatusTest {
     private static final Spread ALL = Spread.all(List.of());
 
     private static RolloutSpec waves(RolloutSpec.OnFailure onFailure) {
-        return new RolloutSpec(List.of(new RolloutSpec.Wave(1, false), new RolloutSpec.Wave(50, true)), 5, onFailure);
+        return new RolloutSpec(
+                List.of(new RolloutSpec.Wave(1, false, Map.of()), new RolloutSpec.Wave(50, true, Map.of())),
+                5,
+                onFailure,
+                null);
     }
 
     private static String text(LedFleet fleet) {

@@ -68,6 +68,10 @@ public final class ConfigReferenceFinder {
         return read.contains(kind + "/" + manifest.at("/metadata/name").asText());
     }
 
+    public static Set<String> mounted(JsonNode template) {
+        return ids(volumes(template, name -> true));
+    }
+
     /** Returns the ConfigMaps and Secrets that pods mount with a sub-path. The kubelet never updates such files. */
     public static Set<String> bySubPath(JsonNode template) {
         Set<String> mounted = containers(template)

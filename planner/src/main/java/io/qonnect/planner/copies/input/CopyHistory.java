@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.input;
 
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
+import io.qonnect.kb.report.StartObstacle;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     present pause
  * @param pausedSince start of the present pause of the start deadline; null = the deadline runs
  * @param unschedulableSince since when a pod has found no node; null = no pod waits in that way
+ * @param obstructed whether the last report names a {@link StartObstacle}
+ * @param clearedAt when the last such obstacle ended; null = none has, or the copy has broken since
  */
 public record CopyHistory(
         long since,
@@ -27,7 +30,9 @@ public record CopyHistory(
         @Nullable Long availableSince,
         long paused,
         @Nullable Long pausedSince,
-        @Nullable Long unschedulableSince) {
+        @Nullable Long unschedulableSince,
+        boolean obstructed,
+        @Nullable Long clearedAt) {
     private static final int MAX_BREAKS = 3;
 
     /** Starts the history with the first report on a new command. */
@@ -39,7 +44,9 @@ public record CopyHistory(
                 isAvailable(report) ? nanos : null,
                 0,
                 isPaused(report) ? nanos : null,
-                isUnschedulable(report) ? nanos : null);
+                isUnschedulable(report) ? nanos : null,
+                isObstructed(report),
+                null);
     }
 
     /**
@@ -57,7 +64,9 @@ public record CopyHistory(
                     null,
                     0,
                     isPaused(report) ? nanos : null,
-                    isUnschedulable(report) ? nanos : null);
+                    isUnschedulable(report) ? nanos : null,
+                    isObstructed(report),
+                    null);
         }
         Long available = !isAvailable(report) ? null : availableSince == null ? Long.valueOf(nanos) : availableSince;
         Long pauses = !isPaused(report) ? null : pausedSince == null ? Long.valueOf(nanos) : pausedSince;
@@ -69,7 +78,9 @@ public record CopyHistory(
                 available,
                 paused + over,
                 pauses,
-                isUnschedulable(report) ? Objects.requireNonNullElse(unschedulableSince, nanos) : null);
+                isUnschedulable(report) ? Objects.requireNonNullElse(unschedulableSince, nanos) : null,
+                isObstructed(report),
+                obstructed && !isObstructed(report) ? Long.valueOf(nanos) : clearedAt);
     }
 
     /** Whether the copy has stopped being Available so often that its command counts as failed. */
@@ -90,5 +101,10 @@ public record CopyHistory(
         return ComponentReport.UNSCHEDULABLE.equals(report.reason())
                 && !isAvailable(report)
                 && !String.valueOf(report.message()).contains("unbound immediate PersistentVolumeClaims");
+    }
+
+    private static boolean isObstructed(ComponentReport report) {
+        return !isAvailable(report)
+                && StartObstacle.of(report.reason(), report.message()).isPresent();
     }
 }

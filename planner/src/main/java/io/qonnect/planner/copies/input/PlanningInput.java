@@ -3,6 +3,7 @@ package io.qonnect.planner.copies.input;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ClaimUsage;
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.RolloutSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.decision.Copy;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param full clusters that could not take a component and are to be left out of the ranking, by component
  * @param strays copies that clusters report although no decision placed them there
  * @param resumed whether an operator asked to retry the components that were given up
+ * @param steering what operators have ordered for the roll-out
  * @param pause the pause that is to be in force; null = none
  * @param others the applications with which this one exchanges objects, by name
  * @param clocks times at which copies and components entered their present state
@@ -61,6 +63,7 @@ public record PlanningInput(
         Map<String, Set<String>> full,
         Set<StrayCopy> strays,
         boolean resumed,
+        RolloutSteering steering,
         @Nullable Pause pause,
         Map<String, OtherApplication> others,
         StateTimestamps clocks,
@@ -110,6 +113,11 @@ public record PlanningInput(
     public boolean movesData(String cluster) {
         ServedApi api = facts.servedApi(cluster);
         return api != null && api.data() != null;
+    }
+
+    /** Returns the waves of the newest wish; null = it has none, or an operator has asked to skip them. */
+    public @Nullable RolloutSpec waves() {
+        return wish.atOnce() || steering.endsWaves() ? null : spec().rollout();
     }
 
     public SecretClearance secrets() {
@@ -276,6 +284,12 @@ public record PlanningInput(
         long since = copy.slot().isSite()
                 ? Math.max(clocks.since(copy), facts.stateSince(copy.cluster()))
                 : clocks.since(copy);
+        Long clearedAt = seen == null || seen.history().obstructed()
+                ? null
+                : seen.history().clearedAt();
+        if (copy.slot().isSite() && clearedAt != null) {
+            since = Math.max(since, clearedAt);
+        }
         // a sealed command may have waited for a key
         if (sealed.has(copy.component())) {
             since = Math.max(since, facts.keysSince(copy.cluster()));

@@ -14,6 +14,7 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.order.OperatorOrder;
 import io.qonnect.kb.record.AuthorNameSanitizer;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.status.SlotMove;
@@ -314,6 +315,26 @@ public final class DecisionEventFactory {
                 what + AuthorNameSanitizer.by(author) + ".",
                 author,
                 null));
+    }
+
+    /** Returns the event for an order to a roll-out. */
+    public Event steered(Instant at, OperatorOrder order, @Nullable String author) {
+        String what = switch (order.kind()) {
+            case SkipSite -> order.cluster() + " is taken out of the waves";
+            case PromoteFully -> "The remaining waves are skipped";
+            default -> "The soak of the wave is ended";
+        };
+        return new Event(
+                at,
+                Event.Severity.Normal,
+                EventReasons.ROLLOUT_STEERED,
+                source,
+                String.valueOf(order.application()),
+                null,
+                order.cluster(),
+                what + AuthorNameSanitizer.by(author) + ".",
+                author,
+                null);
     }
 
     private static boolean isNews(PendingComponent now, @Nullable PendingComponent before) {

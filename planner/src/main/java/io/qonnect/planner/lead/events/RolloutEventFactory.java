@@ -47,7 +47,8 @@ final class RolloutEventFactory {
         String text = version
                 + switch (now.state()) {
                     case Progressing -> " is in " + wave + ", and goes to " + count.commanded() + ofAll + why;
-                    case Complete -> " is rolled out to " + count.updated() + ofAll + count.behindClause();
+                    case Complete ->
+                        " is rolled out to " + count.updated() + ofAll + count.behindClause() + count.troubleClause();
                     case Halted, UNKNOWN -> " is halted in " + wave + ", at " + count.updated() + ofAll + why;
                     case RolledBack ->
                         " failed in " + wave + ", and is rolled back to generation " + now.baseline() + why;

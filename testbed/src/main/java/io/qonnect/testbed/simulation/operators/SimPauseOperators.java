@@ -56,6 +56,6 @@ public final class SimPauseOperators {
         world.log.append(
                 SimKafkaTopics.ORDERS,
                 app + "/" + engine.now(),
-                new OperatorOrder(kind, app, seen.stamp(), Instant.EPOCH.plusNanos(engine.now()), null));
+                new OperatorOrder(kind, app, seen.stamp(), Instant.EPOCH.plusNanos(engine.now()), null, null));
     }
 }

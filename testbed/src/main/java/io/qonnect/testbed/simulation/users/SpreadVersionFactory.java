@@ -192,10 +192,11 @@ public final class SpreadVersionFactory {
         if (random.nextInt(4) == 0) {
             return null;
         }
-        RolloutSpec.Wave one = new RolloutSpec.Wave(1, false);
+        RolloutSpec.Wave one = new RolloutSpec.Wave(1, false, Map.of());
         return new RolloutSpec(
-                random.nextBoolean() ? List.of(one) : List.of(one, new RolloutSpec.Wave(50, true)),
+                random.nextBoolean() ? List.of(one) : List.of(one, new RolloutSpec.Wave(50, true, Map.of())),
                 1,
-                random.nextBoolean() ? RolloutSpec.OnFailure.Rollback : RolloutSpec.OnFailure.Pause);
+                random.nextBoolean() ? RolloutSpec.OnFailure.Rollback : RolloutSpec.OnFailure.Pause,
+                null);
     }
 }

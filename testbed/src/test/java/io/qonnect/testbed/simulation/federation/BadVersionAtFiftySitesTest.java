@@ -87,9 +87,10 @@ class BadVersionAtFiftySitesTest {
                 .component(till)
                 .build()
                 .withRollout(new RolloutSpec(
-                        List.of(new RolloutSpec.Wave(1, false), new RolloutSpec.Wave(25, true)),
+                        List.of(new RolloutSpec.Wave(1, false, Map.of()), new RolloutSpec.Wave(25, true, Map.of())),
                         1,
-                        RolloutSpec.OnFailure.Rollback));
+                        RolloutSpec.OnFailure.Rollback,
+                        null));
     }
 
     private void run(long millis) {

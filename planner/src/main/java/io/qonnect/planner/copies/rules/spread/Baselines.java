@@ -14,6 +14,7 @@ import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.copies.facts.ClusterLabels;
 import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.facts.WorkingCopies;
 import java.util.List;
@@ -83,6 +84,28 @@ final class Baselines {
     /** Whether a component has {@code data} in the baseline. Its pods would start in no copy, since spread components get no permit. */
     private static boolean needsPermit(ApplicationSpec baseline, String component) {
         return baseline.component(component).map(ComponentSpec::data).isPresent();
+    }
+
+    /** Whether a component has pods in a cluster, and the newest wish changes the component there. Overrides can leave a cluster without either. */
+    static boolean changesPodsIn(
+            DecisionDraft draft, ApplicationSpec baseline, ComponentSpec component, String cluster) {
+        ApplicationSpec newest = localized(draft, draft.input.spec(), cluster);
+        ComponentSpec local = newest.component(component.name()).orElseThrow();
+        return local.replicas() > 0 && changes(localized(draft, baseline, cluster), newest, local);
+    }
+
+    /** Returns an application with the overrides of one cluster applied, and no others. */
+    private static ApplicationSpec localized(DecisionDraft draft, ApplicationSpec spec, String cluster) {
+        ApplicationSpec patched = ClusterOverrides.apply(
+                spec, ClusterOverrides.choose(spec.components(), ClusterLabels.declared(draft, cluster)));
+        return patched.withComponents(patched.components().stream()
+                .map(component -> component
+                        .withReplicas(Spread.all(overridesOf(component))
+                                .replicasFor(ClusterLabels.of(draft, cluster))
+                                .orElse(component.replicas()))
+                        .withSpread(null)
+                        .withOverrides(List.of()))
+                .toList());
     }
 
     private static List<Object> contentOf(ApplicationSpec application, ComponentSpec component) {

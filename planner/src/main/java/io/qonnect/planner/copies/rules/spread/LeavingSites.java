@@ -27,7 +27,7 @@ final class LeavingSites {
         recorded = last == null ? Set.of() : Set.copyOf(last.leavingSites(component.name()));
         begins = last == null || last.generation() != draft.input.wish().generation();
         hasWaves = generation != null
-                && draft.input.spec().rollout() != null
+                && draft.input.waves() != null
                 && (begins ? Baselines.allowsWaves(draft, generation, component) : !recorded.isEmpty());
         baseline = generation == null || !hasWaves
                 ? Optional.empty()

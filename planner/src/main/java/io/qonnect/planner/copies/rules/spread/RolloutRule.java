@@ -4,12 +4,14 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.InterruptedRollout;
 import io.qonnect.kb.application.RolloutSpec;
+import io.qonnect.kb.application.SpreadObjects;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.draft.SlotVersion;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ public final class RolloutRule {
     private final RolloutSpec spec;
     private final long baseline;
     private final List<String> components;
+    private final List<String> skipped;
     private final List<Wave> waves;
 
     private RolloutRule(DecisionDraft draft, RolloutSpec spec, long baseline, List<String> components) {
@@ -35,8 +38,15 @@ public final class RolloutRule {
         this.spec = spec;
         this.baseline = baseline;
         this.components = components;
+        Rollout last = draft.rollout();
+        List<String> recorded =
+                last != null && last.generation() == draft.input.wish().generation() ? last.skipped() : List.of();
+        this.skipped = Stream.concat(recorded.stream(), draft.input.steering().skipped().stream())
+                .distinct()
+                .sorted()
+                .toList();
         this.waves = components.stream()
-                .map(component -> new Wave(draft, spec, component))
+                .map(component -> new Wave(draft, spec, component, skipped))
                 .toList();
     }
 
@@ -49,7 +59,7 @@ public final class RolloutRule {
                 || (ongoing != null && ongoing.state() == Rollout.State.Complete)) {
             return;
         }
-        RolloutSpec spec = draft.input.spec().rollout();
+        RolloutSpec spec = draft.input.waves();
         Long baseline = Baselines.generation(draft);
         List<String> staged = spec == null || baseline == null
                 ? List.of()
@@ -57,7 +67,8 @@ public final class RolloutRule {
         if (spec == null || baseline == null || staged.isEmpty()) {
             draft.setRollout(
                     draft.input.spec().hasSpread()
-                            ? new Rollout(Rollout.State.Complete, newest, newest, 0, 0, List.of(), null, Map.of())
+                            ? new Rollout(
+                                    Rollout.State.Complete, newest, newest, 0, 0, List.of(), null, Map.of(), List.of())
                             : null);
         } else {
             new RolloutRule(draft, spec, baseline, staged).advance(ongoing);
@@ -89,8 +100,11 @@ public final class RolloutRule {
         } else if (ongoing != null && ongoing.isStalled() && !draft.input.resumed()) {
             boolean canGoBackNow = ongoing.state() == Rollout.State.Halted && rollsBack();
             next = canGoBackNow
-                    ? status(Rollout.State.RolledBack, ongoing.wave(), "A copy failed with this version.")
-                    : ongoing;
+                    ? status(
+                            Rollout.State.RolledBack,
+                            ongoing.wave(),
+                            "A copy failed with this version." + restoredSecrets())
+                    : ongoing.withSkipped(skipped);
         } else if (ongoing == null || ongoing.state() == Rollout.State.RolledBack) {
             next = progress(1, true);
         } else {
@@ -99,8 +113,11 @@ public final class RolloutRule {
                 updatedCopies()
                         .filter(copy -> draft.hasHeartbeats(copy) && !draft.isConfirmed(copy))
                         .forEach(CopyDraft::restamp);
+                // the copies are judged anew, with those deadlines
+                next = new RolloutRule(draft, spec, baseline, components).progress(ongoing.wave(), true);
+            } else {
+                next = progress(ongoing.wave(), draft.input.resumed());
             }
-            next = progress(ongoing.wave(), draft.input.resumed());
         }
         record(next, ongoing);
     }
@@ -122,7 +139,7 @@ public final class RolloutRule {
     }
 
     private Stream<CopyDraft> updatedCopies() {
-        return waves.stream().flatMap(wave -> wave.updated().stream());
+        return waves.stream().flatMap(Wave::updated);
     }
 
     /**
@@ -148,12 +165,16 @@ public final class RolloutRule {
                 .map(CopyDraft::slot)
                 .toList();
         admitted.forEach(draft.slots::admit);
-        if (admitted.isEmpty() && waves.stream().anyMatch(wave -> wave.lacksSites(number))) {
-            return status(
-                    Rollout.State.Progressing,
-                    number,
-                    "Too many sites fell silent after they got this version. The roll-out goes on when they return, or with `qonnect resume`.");
+        Optional<String> lack = admitted.isEmpty()
+                ? waves.stream()
+                        .flatMap(wave -> wave.lackOfSites(number).stream())
+                        .findFirst()
+                : Optional.empty();
+        if (lack.isPresent()) {
+            return status(Rollout.State.Progressing, number, lack.get());
         }
+        Duration soak =
+                !begins && draft.input.steering().endsSoak() ? Duration.ZERO : Duration.ofSeconds(spec.soakSeconds());
         boolean grows = admitted.stream().anyMatch(slot -> Wave.mayTakeVersion(draft, slot, begins));
         List<SiteRemoval> removals = draft.slots.leaving().entrySet().stream()
                 .map(sites -> new SiteRemoval(draft, spec, sites.getKey(), sites.getValue()))
@@ -161,9 +182,9 @@ public final class RolloutRule {
         // the restored copies of a first decision do not exist yet
         if (grows
                 || draft.input.current() == null
-                || !waves.stream().allMatch(wave -> wave.isEmpty() || wave.hasSoaked())
+                || !waves.stream().allMatch(wave -> wave.isEmpty() || wave.hasSoaked(soak))
                 || waves.stream().allMatch(Wave::isEmpty)
-                || !removals.stream().allMatch(removal -> removal.allowsPassing(number, begins))) {
+                || !removals.stream().allMatch(removal -> removal.allowsPassing(number, begins, soak))) {
             return status(Rollout.State.Progressing, number, null);
         }
         removals.forEach(removal -> removal.removeAfter(number));
@@ -172,7 +193,7 @@ public final class RolloutRule {
 
     private Rollout stop(int wave, String failure) {
         if (rollsBack()) {
-            return status(Rollout.State.RolledBack, wave, failure);
+            return status(Rollout.State.RolledBack, wave, failure + restoredSecrets());
         }
         Optional<String> obstacle = Baselines.obstacleToRollback(draft, baseline, components)
                 .filter(why -> spec.onFailure() == RolloutSpec.OnFailure.Rollback);
@@ -182,6 +203,13 @@ public final class RolloutRule {
                 failure
                         + obstacle.map(why -> "; it is not rolled back, because " + why)
                                 .orElse(""));
+    }
+
+    /** Returns a remark on the Secrets that a rollback puts back; empty = there are none. */
+    private String restoredSecrets() {
+        List<String> names = SpreadObjects.secretNames(Baselines.read(draft, baseline).stream()
+                .flatMap(old -> SpreadObjects.replaced(old, draft.input.spec())));
+        return names.isEmpty() ? "" : " (Secrets that get their earlier values back: " + String.join(", ", names) + ")";
     }
 
     private boolean rollsBack() {
@@ -199,7 +227,8 @@ public final class RolloutRule {
                 spec.waves().size() + 1,
                 components,
                 message,
-                state == Rollout.State.Complete ? Map.of() : draft.slots.leaving());
+                state == Rollout.State.Complete ? Map.of() : draft.slots.leaving(),
+                skipped);
     }
 
     /** Records the state of the roll-out, and gives each slot its version. */

@@ -40,11 +40,10 @@ final class SiteRemoval {
      *
      * @param begins whether the wave begins in this step
      */
-    boolean allowsPassing(int wave, boolean begins) {
-        long soak = Duration.ofSeconds(spec.soakSeconds()).toNanos();
+    boolean allowsPassing(int wave, boolean begins, Duration soak) {
         return remaining.isEmpty()
                 || (!begins
-                        && draft.triggers.hasPassed(draft.input.clocks().waveSince() + soak)
+                        && draft.triggers.hasPassed(draft.input.clocks().waveSince() + soak.toNanos())
                         && removable().filter(this::isRuledOut).count() >= due(wave));
     }
 
