@@ -22,9 +22,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Makes a broker compact topics of wishes at once, which it would otherwise do after half an hour. */
+/** Makes a broker compact topics at once, which it would otherwise do after half an hour. */
 final class TopicCompactor {
     private static final Map<String, String> AT_ONCE = Map.of(
+            "delete.retention.ms",
+            "0",
             "segment.ms",
             "1",
             "min.compaction.lag.ms",
@@ -44,15 +46,7 @@ final class TopicCompactor {
                         broker.access().client(Map.of()), new StringSerializer(), new ByteArraySerializer())) {
             for (String topic : topics) {
                 assertThat(generations(broker, topic, key)).as(topic).hasSizeGreaterThan(1);
-                admin.incrementalAlterConfigs(Map.of(
-                                new ConfigResource(ConfigResource.Type.TOPIC, topic),
-                                AT_ONCE.entrySet().stream()
-                                        .map(setting -> new AlterConfigOp(
-                                                new ConfigEntry(setting.getKey(), setting.getValue()),
-                                                AlterConfigOp.OpType.SET))
-                                        .toList()))
-                        .all()
-                        .get();
+                hasten(admin, topic);
             }
             eventually(() -> {
                 // only an append closes the active segment, which is never compacted
@@ -85,5 +79,39 @@ final class TopicCompactor {
             follower.readToEnd();
         }
         return records.stream().filter(record -> key.equals(record.key())).toList();
+    }
+
+    private static void hasten(Admin admin, String topic) throws InterruptedException, ExecutionException {
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.TOPIC, topic),
+                        AT_ONCE.entrySet().stream()
+                                .map(setting -> new AlterConfigOp(
+                                        new ConfigEntry(setting.getKey(), setting.getValue()),
+                                        AlterConfigOp.OpType.SET))
+                                .toList()))
+                .all()
+                .get();
+    }
+
+    /** Returns when each of some topics with one partition has only the last record of a key left. */
+    static void compactCommands(Broker broker, String key, List<String> topics)
+            throws InterruptedException, ExecutionException {
+        try (Admin admin = broker.admin();
+                var producer = new KafkaProducer<>(
+                        broker.access().client(Map.of()), new StringSerializer(), new ByteArraySerializer())) {
+            for (String topic : topics) {
+                assertThat(records(broker, topic, key)).hasSizeGreaterThan(1);
+                hasten(admin, topic);
+            }
+            eventually(() -> {
+                for (String topic : topics) {
+                    producer.send(new ProducerRecord<>(topic, "none/none/none", null))
+                            .get();
+                }
+                assertThat(topics)
+                        .allSatisfy(
+                                topic -> assertThat(records(broker, topic, key)).hasSizeLessThan(2));
+            });
+        }
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(NeedsRealNodes.Condition.class)
-@interface NeedsRealNodes {
+public @interface NeedsRealNodes {
     /** The JUnit condition that implements the annotation. */
     final class Condition implements ExecutionCondition {
         @Override
