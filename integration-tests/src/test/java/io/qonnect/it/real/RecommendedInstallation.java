@@ -56,8 +56,11 @@ final class RecommendedInstallation implements AutoCloseable {
         gatewayUrl = site.exposeWithTls(
                 operator.run("kubectl --namespace qonnect get service qonnect-gateway -o jsonpath={.spec.clusterIP}"),
                 8480);
-        CLUSTERS.forEach(this::invite);
+
         follower = new TopicFollower(site.broker.access(), topic -> true, view::accept);
+        // the kubelet can take a minute or two to give a running pod the new Secret
+        await("Streams announces a key", state -> state.sealing().isPresent());
+        CLUSTERS.forEach(this::invite);
         awaitClusters();
     }
 
