@@ -52,7 +52,7 @@ public final class SiteListing {
                     wide("ACROSS", site -> orDash(site.status().labelValue())),
                     wide("WHY", site -> orDash(site.status().reason()))),
             site -> List.of(
-                    site.status().state() == SlotState.Serving
+                    site.status().state() == SlotState.Serving && !site.status().isSite()
                             ? "-"
                             : orDash(site.status().reason())),
             UnaryOperator.identity());

@@ -130,6 +130,20 @@ class SpreadPagesTest {
     }
 
     @Test
+    void aSiteWhoseOldPodServesSaysWhyTheNewOneWaits() {
+        ComponentReport report = ComponentReport.builder(SHOPS.component("till"), STAMP, 7, CopyCondition.Progressing)
+                .readyReplicas(1)
+                .wantedReplicas(1)
+                .reason(ComponentReport.UNSCHEDULABLE)
+                .message("1 node(s) were unschedulable")
+                .build();
+        put(Topics.reports("shop-42"), Report.COMPONENT_KEY + report.component(), AT, Report.of("agent", 3, report));
+
+        assertThat(table(SiteListing.SITES))
+                .anySatisfy(line -> assertThat(line).contains("shop-42", "were unschedulable"));
+    }
+
+    @Test
     void pagesAndListsStayShort() {
         String page = AppDescriptionFormatter.text(view, SHOPS, new SuggestedCommandFormatter("qonnect", ""));
 
