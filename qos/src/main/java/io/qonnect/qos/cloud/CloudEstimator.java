@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,6 +29,9 @@ public final class CloudEstimator {
     private static final double UTILISATION = 0.5;
 
     private static final double GIBIBYTE = 1 << 30;
+
+    /** The distributions that give their own name as a node's instance type and provider, which says nothing of the machine. */
+    private static final Set<String> DISTRIBUTIONS = Set.of("k3s", "rke2");
 
     private CloudEstimator() {}
 
@@ -68,7 +72,11 @@ public final class CloudEstimator {
         /** Returns empty for nodes in no known cloud. The nodes' own labels come first, then what is declared of the cluster. */
         static Optional<CloudNodes> of(ClusterProfile cluster, Map<String, String> nodeLabels) {
             Map<String, String> labels = new HashMap<>(cluster.labels());
-            labels.putAll(nodeLabels);
+            nodeLabels.forEach((key, value) -> {
+                if (!DISTRIBUTIONS.contains(value)) {
+                    labels.put(key, value);
+                }
+            });
             String type = labels.getOrDefault(NodeLabels.INSTANCE_TYPE, "");
             String region = labels.getOrDefault(NodeLabels.REGION, Objects.requireNonNullElse(cluster.region(), ""))
                     .toLowerCase(Locale.ROOT);
@@ -89,7 +97,7 @@ public final class CloudEstimator {
 
         /** All grid factors count the operation of power plants only. The method's mean over all regions is not used, because it could make a dirty region win. */
         private Fact intensity(String site) {
-            Double grams = provider.intensities().get(region);
+            Double grams = provider.intensity(region);
             if (grams == null) {
                 return Fact.unknown(
                         Metric.CARBON.unit(),
@@ -111,7 +119,7 @@ public final class CloudEstimator {
             // managed clusters keep less than one core for themselves
             double cpus = Math.ceil(pool.size().cpuMillis() / 1000.0);
             double allocatable = pool.size().memoryBytes() / GIBIBYTE;
-            double reserved = Math.max(0, Math.min(allocatable, cpus * machine.gibibytesPerCpu() - allocatable));
+            double reserved = Math.max(0, Math.min(allocatable, machine.gibibytes(cpus, allocatable) - allocatable));
             put(facts, Metric.IDLE_POWER, cpus * machine.idleWatts() + reserved * machine.memoryWatts(), basis);
             put(facts, Metric.CORE_POWER, UTILISATION * (machine.fullWatts() - machine.idleWatts()), basis);
             put(facts, Metric.MEMORY_POWER, machine.memoryWatts(), basis);

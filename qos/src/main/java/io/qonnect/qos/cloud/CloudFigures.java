@@ -14,7 +14,7 @@ package io.qonnect.qos.cloud;
  *   <li>the watts of a half loaded GPU; {@code -} = the family has no known GPU
  * </ol>
  *
- * <p>The number after a name is the family's GiB per vCPU. The number after a region is its yearly mean in gCO2eq/kWh.
+ * <p>The number after a name is the family's GiB per vCPU.
  */
 final class CloudFigures {
     static final String AWS_MACHINES = """
@@ -144,34 +144,45 @@ final class CloudFigures {
             -     -     0.38  226   ndamsr_a100_v4:19.8
             """;
 
-    static final String AWS_REGIONS = """
-            af-south-1:900.6 ap-east-1:710 ap-northeast-1:465.8 ap-northeast-2:415.6 ap-northeast-3:465.8
-            ap-south-1:708.2 ap-southeast-1:408 ap-southeast-2:760 ap-southeast-3:717.7 ca-central-1:120
-            cn-north-1:537.4 cn-northwest-1:537.4 eu-central-1:311 eu-north-1:8.8 eu-south-1:213.4 eu-west-1:278.6
-            eu-west-2:225 eu-west-3:51.1 me-central-1:404.1 me-south-1:505.9 sa-east-1:61.7 us-east-1:379.1
-            us-east-2:410.6 us-gov-east-1:379.1 us-gov-west-1:322.2 us-west-1:322.2 us-west-2:322.2
-            """;
-
-    static final String GCP_REGIONS = """
-            asia-east1:456 asia-east2:360 asia-northeast1:464 asia-northeast2:384 asia-northeast3:425
-            asia-south1:670 asia-south2:671 asia-southeast1:372 asia-southeast2:580 australia-southeast1:598
-            australia-southeast2:521 europe-central2:576 europe-north1:127 europe-southwest1:121 europe-west1:110
-            europe-west2:172 europe-west3:269 europe-west4:283 europe-west6:86 europe-west8:298 europe-west9:59
-            northamerica-northeast1:28 northamerica-northeast2:29 southamerica-east1:129 southamerica-west1:190
-            us-central1:456 us-central2:456 us-east1:434 us-east4:309 us-east5:309 us-south1:296 us-west1:60
-            us-west2:190 us-west3:448 us-west4:365
-            """;
-
-    static final String AZURE_REGIONS = """
-            australiacentral2:790 australiacentral:790 australiaeast:790 australiasoutheast:960 brazilsouth:61.7
-            brazilsoutheast:61.7 canadacentral:120 canadaeast:120 centralindia:708.2 centralus:426.3 eastasia:710
-            eastus2:379.1 eastus3:379.1 eastus:379.1 francecentral:51.3 francesouth:51.3 germanynorth:338.7
-            germanywestcentral:338.7 japaneast:465.8 japanwest:465.8 jioindiacentral:708.2 jioindiawest:708.2
-            koreacentral:415.6 koreasouth:415.6 northcentralus:410.6 northeurope:278.6 norwayeast:7.6
-            norwaywest:7.6 southafricanorth:900.6 southafricawest:900.6 southcentralus:373.2 southeastasia:408
-            southindia:708.2 swedencentral:5.7 switzerlandnorth:11.5 switzerlandwest:11.5 uaecentral:404.1
-            uaenorth:404.1 uksouth:225 ukwest:225 westcentralus:322.2 westeurope:328.4 westindia:708.2
-            westus2:322.2 westus3:322.2 westus:322.2
+    /**
+     * The yearly mean of each grid in gCO2eq/kWh, with its regions. The providers' figures for one grid differ in area and year, so that of AWS
+     * counts for all, else that of Azure, else Google's.
+     */
+    static final String GRIDS = """
+            7.6    norwayeast norwaywest
+            8.8    eu-north-1 swedencentral
+            11.5   europe-west6 switzerlandnorth switzerlandwest
+            51.1   eu-west-3 europe-west9 francecentral francesouth
+            61.7   sa-east-1 southamerica-east1 brazilsouth brazilsoutheast
+            110    europe-west1
+            120    ca-central-1 northamerica-northeast1 northamerica-northeast2 canadacentral canadaeast
+            121    europe-southwest1
+            127    europe-north1
+            190    southamerica-west1
+            213.4  eu-south-1 europe-west8
+            225    eu-west-2 europe-west2 uksouth ukwest
+            278.6  eu-west-1 northeurope
+            311    eu-central-1 europe-west3 germanynorth germanywestcentral
+            322.2  us-gov-west-1 us-west-1 us-west-2 us-west1 us-west2 us-west3 us-west4 westcentralus westus2 westus3 westus
+            328.4  europe-west4 westeurope
+            373.2  us-south1 southcentralus
+            379.1  us-east-1 us-gov-east-1 us-east1 us-east4 eastus2 eastus3 eastus
+            404.1  me-central-1 uaecentral uaenorth
+            408    ap-southeast-1 asia-southeast1 southeastasia
+            410.6  us-east-2 us-east5 northcentralus
+            415.6  ap-northeast-2 asia-northeast3 koreacentral koreasouth
+            426.3  us-central1 us-central2 centralus
+            456    asia-east1
+            465.8  ap-northeast-1 ap-northeast-3 asia-northeast1 asia-northeast2 japaneast japanwest
+            505.9  me-south-1
+            537.4  cn-north-1 cn-northwest-1
+            576    europe-central2
+            708.2  ap-south-1 asia-south1 asia-south2 centralindia jioindiacentral jioindiawest southindia westindia
+            710    ap-east-1 asia-east2 eastasia
+            717.7  ap-southeast-3 asia-southeast2
+            760    ap-southeast-2 australia-southeast1 australiacentral2 australiacentral australiaeast
+            900.6  af-south-1 southafricanorth southafricawest
+            960    australia-southeast2 australiasoutheast
             """;
 
     /** The regions for which Google publishes a PUE of their own. */

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param average the figures for an instance type that the table lacks
  * @param averageGpuWatts the mean over the provider's known GPUs
  * @param averagePue the PUE of the regions that {@code pues} lacks
- * @param intensities gCO2eq/kWh by region
  */
 record CloudProvider(
         String id,
@@ -31,14 +30,19 @@ record CloudProvider(
         MachineFigures average,
         double averageGpuWatts,
         Map<String, Double> pues,
-        double averagePue,
-        Map<String, Double> intensities) {
-    private static final MachineFigures AWS_AVERAGE = MachineFigures.average(0.74, 3.5, 0);
-    private static final MachineFigures GCP_AVERAGE = MachineFigures.average(0.68, 4.11, 0.39);
-    private static final MachineFigures AZURE_AVERAGE = MachineFigures.average(0.74, 3.54, 0);
+        double averagePue) {
+    private static final MachineFigures AWS_AVERAGE = MachineFigures.average(0.74, 3.5);
+    private static final MachineFigures GCP_AVERAGE = MachineFigures.average(0.68, 4.11);
+    private static final MachineFigures AZURE_AVERAGE = MachineFigures.average(0.74, 3.54);
 
     /** Matches the number of vCPUs in an instance type of Azure: the {@code 4} of {@code d4s_v3}, or the {@code 8-4} of {@code e8-4s_v3}. */
     private static final Pattern AZURE_SIZE = Pattern.compile("[0-9]+(-[0-9]+)?");
+
+    private static final Map<String, Double> INTENSITIES = CloudFigures.GRIDS
+            .lines()
+            .map(line -> List.of(line.split(" +", -1)))
+            .flatMap(row -> row.stream().skip(1).map(region -> Map.entry(region, Double.valueOf(row.get(0)))))
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
     private static final List<CloudProvider> ALL = List.of(
             new CloudProvider(
@@ -50,8 +54,7 @@ record CloudProvider(
                     AWS_AVERAGE,
                     140,
                     Map.of(),
-                    1.135,
-                    byRegion(CloudFigures.AWS_REGIONS)),
+                    1.135),
             new CloudProvider(
                     "gcp",
                     Pattern.compile("([a-z]{1,2}[0-9][a-z]?|custom)-[a-z0-9-]+"),
@@ -61,8 +64,7 @@ record CloudProvider(
                     GCP_AVERAGE,
                     137,
                     byRegion(CloudFigures.GCP_PUES),
-                    1.1,
-                    byRegion(CloudFigures.GCP_REGIONS)),
+                    1.1),
             new CloudProvider(
                     "azure",
                     Pattern.compile("standard_[a-z]+[0-9][a-z0-9_-]*"),
@@ -72,8 +74,7 @@ record CloudProvider(
                     AZURE_AVERAGE,
                     152,
                     Map.of(),
-                    1.185,
-                    byRegion(CloudFigures.AZURE_REGIONS)));
+                    1.185));
 
     /**
      * Returns the provider of a node. Without the provider's label, as from an older agent, both the instance type and the
@@ -99,6 +100,12 @@ record CloudProvider(
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(average);
+    }
+
+    /** Returns the gCO2eq/kWh of a region; null = not known. */
+    @Nullable
+    Double intensity(String region) {
+        return regionForm.matcher(region).matches() ? INTENSITIES.get(region) : null;
     }
 
     double pue(String region) {

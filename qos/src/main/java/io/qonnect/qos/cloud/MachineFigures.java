@@ -23,6 +23,7 @@ record MachineFigures(
         boolean average) {
     private static final String NONE = "-";
     private static final int FIGURES = 4;
+    private static final double MEMORY_WATTS = 0.39;
 
     /** Reads a table of {@link CloudFigures}, and returns its figures by family or instance type. */
     static Map<String, MachineFigures> parse(String table, MachineFigures usual) {
@@ -45,7 +46,16 @@ record MachineFigures(
         return Map.copyOf(machines);
     }
 
-    static MachineFigures average(double idleWatts, double fullWatts, double memoryWatts) {
-        return new MachineFigures(idleWatts, fullWatts, memoryWatts, null, 0, true);
+    /** Returns the figures of an unknown family. All of its memory counts, so that it never beats a known family by that. */
+    static MachineFigures average(double idleWatts, double fullWatts) {
+        return new MachineFigures(idleWatts, fullWatts, MEMORY_WATTS, null, 0, true);
+    }
+
+    /** Returns the GiB of an instance. An unknown family is taken to have a power of two for each vCPU, as most have. */
+    double gibibytes(double cpus, double allocatable) {
+        return cpus
+                * (average && gibibytesPerCpu == 0
+                        ? Math.scalb(2.0, Math.getExponent(Math.nextDown(allocatable / cpus)))
+                        : gibibytesPerCpu);
     }
 }

@@ -59,7 +59,7 @@ class CloudEstimatesTest {
                 .first()
                 .asString()
                 .startsWith(
-                        "carbon of aks rests on estimates for azure swedencentral, Standard_D4s_v3: carbon.intensity 5.70 gCO2eq/kWh (direct), power.core 1.71 W")
+                        "carbon of aks rests on estimates for azure swedencentral, Standard_D4s_v3: carbon.intensity 8.80 gCO2eq/kWh (direct), power.core 1.71 W")
                 .contains("power.idle 4.07 W", "power.pue 1.1");
         assertThat(clusters).extracting(Billing::of).containsOnly(Billing.Rented);
     }
@@ -80,6 +80,7 @@ class CloudEstimatesTest {
     /**
      * The expected watts and grams per hour are those of a whole instance, computed by Cloud Carbon Footprint's npm
      * packages: aws 0.15.0, azure 1.8.0, and for Google the estimators of core with the figures of cloud-carbon-coefficients.
+     * For swedencentral, europe-west4 and us-east1, the grams are those watts times the one intensity of their grid.
      */
     @ParameterizedTest
     @CsvSource({
@@ -91,10 +92,10 @@ class CloudEstimatesTest {
         "m6i.large, eu-west-3, 1930, 6.9, 0, 6.03, 0.308",
         "Standard_D4s_v3, westeurope, 3860, 12.3, 0, 17.07, 5.606",
         "Standard_D8ds_v5, eastus, 7820, 27.1, 0, 32.04, 12.144",
-        "Standard_E4as_v5, swedencentral, 3860, 27.1, 0, 17.89, 0.101",
-        "n2-standard-8, europe-west4, 7910, 27.7, 0, 31.75, 8.984",
+        "Standard_E4as_v5, swedencentral, 3860, 27.1, 0, 17.89, 0.157",
+        "n2-standard-8, europe-west4, 7910, 27.7, 0, 31.75, 10.43",
         "n2d-highmem-4, europe-north1, 3920, 27.7, 0, 18.14, 2.304",
-        "t2d-standard-2, us-east1, 1930, 5.9, 0, 6.00, 2.603"
+        "t2d-standard-2, us-east1, 1930, 5.9, 0, 6.00, 2.275"
     })
     void podsThatFillANodeAreChargedWhatThePublishedMethodGives(
             String type, String region, long millicores, double gibibytes, int gpus, double watts, double grams) {
@@ -320,5 +321,48 @@ class CloudEstimatesTest {
                         .isEstimated())
                 .isTrue();
         assertThat(cluster.profile().fact(Metric.POWER).problem()).contains("0 W");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Standard_D4s_v5, Standard_D4s_v6, westeurope",
+        "Standard_E4s_v5, Standard_E4s_v6, eastus",
+        "m6i.xlarge, m7i.xlarge, eu-west-1",
+        "m6a.xlarge, m8a.xlarge, us-east-1"
+    })
+    void anUnknownFamilyDoesNotWinByItsMemory(String known, String unknown, String region) {
+        for (double gibibytes : List.of(0.1, 4.0)) {
+            Demand pod = Demand.of(new Resources(1000, bytes(gibibytes), 0, 1));
+            double memory = known.contains("_E") ? 27 : 12.3;
+            assertThat(watts(cluster(node("a", unknown, region, 3860, memory)), pod))
+                    .isGreaterThanOrEqualTo(watts(cluster(node("a", known, region, 3860, memory)), pod));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "m5.xlarge, us-west-2, us-west1",
+        "m5.xlarge, ca-central-1, northamerica-northeast1",
+        "Standard_D4s_v3, switzerlandnorth, europe-west6",
+        "Standard_D4s_v3, germanywestcentral, europe-west3"
+    })
+    void onePlaceHasOneIntensity(String type, String region, String atGoogle) {
+        assertThat(cluster(node("a", type, region, 3920, 14))
+                        .profile()
+                        .fact(Metric.CARBON)
+                        .value())
+                .isNotNull()
+                .isEqualTo(cluster(node("a", "e2-standard-4", atGoogle, 3920, 14))
+                        .profile()
+                        .fact(Metric.CARBON)
+                        .value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"k3s", "rke2"})
+    void aDeclaredTypeBeatsTheNameOfADistribution(String distribution) {
+        PooledCluster cluster = cluster(node("a", distribution, "eu-central-1", 3920, 14.4));
+        cluster.register("'labels': {'node.kubernetes.io/instance-type': 'm5.xlarge'}");
+        assertThat(watts(cluster, POD)).isEqualTo(watts(cluster(m5()), POD));
     }
 }
