@@ -298,6 +298,20 @@ spec:
                     adopt:
                       description: Take over objects of the same names that somebody else made, with their pods.
                       type: boolean
+                    run:
+                      description: Lets a component of Jobs wait for the best time before a deadline.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                      properties:
+                        finishBy:
+                          description: A time such as 2030-01-31T06:00:00Z, or a duration from publishing such as 8h.
+                          type: string
+                        takes:
+                          description: How long the Jobs run at most, such as 2h.
+                          type: string
+                        countedFrom:
+                          description: 'The time from which a duration under finishBy counts. When absent: the time of publishing.'
+                          type: string
                     entry:
                       description: What the component's Ingresses, routes and load balancers do when it moves.
                       x-kubernetes-preserve-unknown-fields: true

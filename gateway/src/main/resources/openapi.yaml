@@ -185,9 +185,10 @@ paths:
     get:
       operationId: getSavings
       tags: [federation]
-      description: "Estimates money, energy and carbon against the first cluster and the best fixed cluster. The default of `since` is 7d; `limit` and `after` apply to the applications."
+      description: "Estimates money, energy and carbon against the first cluster and the best fixed cluster. Without `since`, sums are of 7 days, and rates per month of up to 30; `limit` and `after` apply to the applications."
       parameters:
       - $ref: "#/components/parameters/since"
+      - {name: ratesOfMonth, in: query, description: "take the rates per month from up to 30 days, also with `since`", schema: {type: boolean}}
       - $ref: "#/components/parameters/namespace"
       - $ref: "#/components/parameters/limit"
       - $ref: "#/components/parameters/after"
@@ -1011,10 +1012,11 @@ components:
         count: {type: integer}
         subjects: {type: array, items: {type: string}, description: "the first 20 clusters, applications or objectives"}
     AdviceSaving:
-      description: What a change would save if the present values held for a month.
+      description: What a change would save in a month, at the values of the last days.
       type: object
-      required: [unit, share, perMonth]
+      required: [unit, share, perMonth, days]
       properties:
+        days: {type: integer, description: "the days of history that the amounts rest on; 0 = only the present values"}
         tradeOff: {type: string, description: "the unit of the money or carbon of which the change adds more than a trifle; absent = there is none"}
         unit: {type: string, description: "of the quantity for which the change is advised: a currency, `Wh` or `g`"}
         share: {type: number, description: the part of that quantity that the changed applications would save}
@@ -1031,10 +1033,10 @@ components:
         ignored: {type: array, items: {type: string}, description: "the weights, limits and cluster names that have no effect now, a sentence each; absent = none"}
     AppState:
       description: The state of an application or a component.
-      enum: [Serving, Accepted, Placing, Moving, Stalled, FailingOver, Pending, Partial, NotAvailable, Disconnected, Retiring, Deleting, Deleted]
+      enum: [Serving, Accepted, Scheduled, Placing, Moving, Stalled, FailingOver, Pending, Partial, NotAvailable, Disconnected, Retiring, Deleting, Deleted]
     Activity:
       description: "What is being done with a component, whatever its health. `Held`: it serves in a cluster that it should leave. `Waiting`: no cluster can take it."
-      enum: [Moving, Starting, RollingOut, Held, Waiting, CleaningUp, None]
+      enum: [Moving, Starting, RollingOut, Held, Waiting, Scheduled, CleaningUp, None]
     AppStatus:
       description: The status of an application.
       type: object
@@ -1453,6 +1455,7 @@ components:
         rejections: {type: array, items: {$ref: "#/components/schemas/Rejection"}, description: "the rejected ones worth naming: each cluster it is on now, then the nearest; at most 8"}
         offers: {$ref: "#/components/schemas/Offers", description: "the only moves for a better score that may be made; absent = the lead judges them by the terms"}
         slotOffers: {type: array, items: {$ref: "#/components/schemas/Offers"}, description: "for a spread component, the offers from the cluster of each numbered slot that is not moving"}
+        forecast: {type: object, additionalProperties: true, description: "for Jobs with a deadline, the expected values from which the lead chooses the start"}
     ComponentStatus:
       description: The status of a component.
       type: object
@@ -1578,6 +1581,35 @@ components:
         unconfirmed: {type: number, description: "a measurement that differs so much that it waits for a second one; absent = none"}
         outlook: {$ref: "#/components/schemas/Outlook", description: where the steps come from}
         steps: {type: array, items: {$ref: "#/components/schemas/Step"}, description: "the coming values, in order; the last one is taken to go on"}
+        later: {$ref: "#/components/schemas/LaterHours"}
+    LaterHours:
+      description: The hourly means that are expected after the steps of a value.
+      type: object
+      required: [from, values]
+      properties:
+        from: {type: string, format: date-time}
+        values: {type: array, items: {type: number}}
+    PlannedStart:
+      description: The cluster and the start of Jobs that wait.
+      type: object
+      required: [cluster, start, values, savedByWaiting, why, baseline]
+      properties:
+        cluster: {type: string}
+        start: {type: string, format: date-time}
+        values: {type: object, additionalProperties: {type: number}, description: the expected mean of each objective during the run}
+        savedByWaiting: {type: number, description: "the gain over the baseline, in per cent"}
+        why: {type: string}
+        baseline: {$ref: "#/components/schemas/StartAtOnce"}
+    StartAtOnce:
+      description: "What a start at once would have been, by the forecast of that time."
+      type: object
+      required: [cluster, start, values, savedByChoosing, perHour]
+      properties:
+        cluster: {type: string}
+        start: {type: string, format: date-time}
+        values: {type: object, additionalProperties: {type: number}}
+        savedByChoosing: {type: number, description: "the gain of the cluster over the average candidate, in per cent"}
+        perHour: {$ref: "#/components/schemas/Consumption"}
     ClusterNames:
       type: object
       required: [names]
@@ -1622,6 +1654,7 @@ components:
         outlook: {$ref: "#/components/schemas/Outlook", description: the least certain source of coming values}
         legs: {type: array, items: {$ref: "#/components/schemas/PathLeg"}, description: "the newest 60 stays in the period, in order, the foreseen ones included"}
         nextMove: {$ref: "#/components/schemas/ForeseenMove", description: "absent = none is foreseen"}
+        plannedStart: {$ref: "#/components/schemas/PlannedStart"}
         foreseenUntil: {type: string, format: date-time, description: "the end of the time that the forecast of moves covers; absent = no forecast is possible"}
         remark: {type: string, description: "why no forecast is possible, or why the component stays although a cluster ranks higher"}
         slot: {type: string, description: "the number of the slot whose path this is; absent = the component has only one, or only sites"}
@@ -1925,6 +1958,7 @@ components:
       type: object
       required: [used, saved, savedByGain, savedAgainstBestFixed, baseline, savedByChoice, savedByForcedMoves, countedSeconds, rough]
       properties:
+        savedByWaiting: {$ref: "#/components/schemas/Consumption"}
         used: {$ref: "#/components/schemas/Consumption"}
         saved: {$ref: "#/components/schemas/Consumption"}
         savedByGain: {$ref: "#/components/schemas/Consumption"}
@@ -2089,6 +2123,7 @@ components:
       type: object
       required: [cluster, percent]
       properties:
+        from: {type: string, format: date-time, description: "the time of the announced values that give the gain; absent = the present values give it"}
         cluster: {type: string}
         percent: {type: number}
     Offers:
@@ -2116,7 +2151,7 @@ components:
         clusters: {type: array, items: {$ref: "#/components/schemas/ClusterCard"}}
         moves: {type: array, items: {$ref: "#/components/schemas/MoveGroup"}, description: the newest groups of moves}
         moving: {type: array, items: {$ref: "#/components/schemas/RunningMove"}, description: the first few components whose new copy starts now}
-        savings: {$ref: "#/components/schemas/SavingsLine", description: of the last 24 hours}
+        savings: {$ref: "#/components/schemas/SavingsLine", description: "of the last 24 hours, with the rate per month of up to 30 days"}
         incidents: {type: array, items: {$ref: "#/components/schemas/Incident"}, description: the most urgent incidents}
     Pause:
       description: "An order to leave an application alone: changes by hand are not reverted, and only failovers move it."
@@ -2363,7 +2398,7 @@ components:
         moves: {type: integer}
         uncountedSeconds: {type: integer, description: "time between totals for which none was written; of several applications, the longest"}
         movesByCause: {type: object, additionalProperties: {type: integer}, description: "`Gain`; the forced causes `Failover`, `Drain`, `ServiceLevel`, `Wish` and `Other`; `UNKNOWN`"}
-        savedBy: {type: object, additionalProperties: {$ref: "#/components/schemas/Consumption"}, description: "`gain`, `forced` and `unclassified` add up to `saved`. `attributed` and `ifNodesGo` are the price and idle power of nodes in it, where the cluster left behind is not elastic or is"}
+        savedBy: {type: object, additionalProperties: {$ref: "#/components/schemas/Consumption"}, description: "`gain`, `waiting`, `forced` and `unclassified` add up to `saved`. `attributed` and `ifNodesGo` are the price and idle power of nodes in it, where the cluster left behind is not elastic or is"}
         traffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `used`"}
         baselineTraffic: {$ref: "#/components/schemas/TrafficUse", description: "its price is in `baseline`"}
         bestFixed: {$ref: "#/components/schemas/BestFixed"}

@@ -328,8 +328,8 @@
   seed: 11
   patches:
     - source: io/qonnect/qos/sheet/MoveTargetEvaluator.java
-      find: 'gains.values().removeIf(gain -> !minimum.isReachedBy(gain) || gain <= 0);'
-      put: 'gains.values().removeIf(gain -> live || !minimum.isReachedBy(gain) || gain <= 0);'
+      find: 'suffices = gain -> gain > 0'
+      put: 'suffices = gain -> !live && gain > 0'
 
 # Claims in use
 
@@ -830,3 +830,23 @@
     - source: io/qonnect/planner/capacity/NodeRoom.java
       find: 'free.plus(pods.below(priority.value()))'
       put: 'free'
+
+- name: job-waits-until-its-deadline
+  breaks: 'the last start of a Job leaves no time for the Job itself'
+  scenario: jobs
+  foundBy: StartsInTime
+  seed: 6
+  patches:
+    - source: io/qonnect/planner/copies/rules/jobs/JobStartRule.java
+      find: '.minus(run.spec().takes())'
+      put: ''
+
+- name: repeated-publish-runs-again
+  breaks: 'publishing the same document begins a new run while the last one goes on'
+  scenario: jobs
+  foundBy: RunsOnce
+  seed: 2
+  patches:
+    - source: io/qonnect/planner/copies/rules/jobs/JobRunRule.java
+      find: '(wasDone() || hasFailed(copy))'
+      put: 'true'

@@ -184,3 +184,23 @@
   kind: Application
   metadata: {name: archive}
   spec: {claims: {files: Disposable}, components: [{name: db, manifests: *stateful}]}
+
+- apiVersion: qonnect.io/v1alpha1
+  kind: Application
+  metadata: {name: night}
+  spec:
+    components:
+    - name: report
+      run: {finishBy: 8h, takes: 2h, countedFrom: "2030-01-01T18:00:00Z"}
+      manifests: &job
+      - {apiVersion: batch/v1, kind: Job, metadata: {name: report}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: report}]}}}}
+
+- apiVersion: qonnect.io/v1alpha1
+  kind: Application
+  metadata: {name: night}
+  spec: {components: [{name: report, run: {finishBy: 9h, takes: 1h}, manifests: *job}]}
+
+- apiVersion: qonnect.io/v1alpha1
+  kind: Application
+  metadata: {name: night}
+  spec: {components: [{name: report, run: {finishBy: "2030-01-02T06:00:00Z", takes: 1h}, manifests: *job}]}

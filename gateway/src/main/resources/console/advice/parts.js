@@ -1,5 +1,5 @@
 // What the card and the page of advice share.
-import { quantity } from '../lib/format.js';
+import { percent, quantity } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { amountIn } from '../parts/consumption.js';
 import { Icon } from '../parts/icon.js';
@@ -29,6 +29,7 @@ export function Emblem({ advice: { kind, saving } }) {
  */
 export function Stake({ advice: { kind, saving } }) {
   if (saving?.tradeOff) return html`<span class="muted">Trade-off</span>`;
+  if (saving?.days === 0) return html`<span class="difference good">Saves ${percent(saving.share)}</span>`;
   if (saving) {
     return html`<span class="difference good">Saves ${quantity(amountIn(saving.perMonth, saving.unit) ?? 0, saving.unit)} a month</span>`;
   }

@@ -56,7 +56,7 @@ export function ApplicationPage({ application, tab = '', component }) {
 /** @param {{detail: Api.ApplicationDetail}} props */
 const Changes = ({ detail: { status, resumable } }) => html`
   <${DeleteButton} application=${status.application} />
-  ${resumable && !hasStopped(status.rollout) && html`<${OrderButton} application=${status.application} name="resume" />`}
+  ${resumable && !hasStopped(status.rollout) && html`<${OrderButton} application=${status.application} name=${status.state === 'Scheduled' ? 'start' : 'resume'} />`}
   <${OrderButton} application=${status.application} name=${status.pause ? 'unpause' : 'pause'} />
   <${EditButton} status=${status} />
   <${WeightsButton} status=${status} />`;

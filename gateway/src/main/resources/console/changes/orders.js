@@ -19,6 +19,11 @@ const ORDERS = {
     verb: 'Resume',
     effect: 'The components that have failed are tried again in the clusters where they failed. Mend the cause first.',
   },
+  start: {
+    verb: 'Start now',
+    order: 'resume',
+    effect: 'The Jobs that wait for a better hour start now, in the cluster that is best for that.',
+  },
   promote: {
     verb: 'End soak',
     order: 'rollout/promote',

@@ -101,8 +101,8 @@ export const unitName = (unit) => unit.replace('gCO2eq', 'g');
 
 /** @type {Record<string, string>} */
 const METRICS = {
-  'cost.node': 'Price',
-  'power.node': 'Power',
+  'cost.node': 'Price per node',
+  'power.node': 'Power per node',
   'power.idle': 'Idle power',
   'power.core': 'Power per core',
   'power.memory': 'Power per GiB',

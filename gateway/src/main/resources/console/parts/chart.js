@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { moment, number, quantity } from '../lib/format.js';
+import { moment, quantity, unitName } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { theme } from '../lib/preferences.js';
 import { useStore } from '../lib/store.js';
@@ -26,7 +26,7 @@ export function Chart({ label, unit, series }) {
     const data = Plot.join(series.map(({ points }) => [points.map(([at]) => at), points.map(([, value]) => value)]));
     /** @param {import('uplot')} plot */
     const point = ({ cursor: { idx } }) => setPointed(idx == null ? '' : reading(data, idx, series, unit));
-    const plot = new Plot({ ...options(Plot, element, series), hooks: { setCursor: [point] } }, data, element);
+    const plot = new Plot({ ...options(Plot, element, series, unit), hooks: { setCursor: [point] } }, data, element);
     const sizes = new ResizeObserver(() => plot.setSize({ width: element.clientWidth, height: HEIGHT }));
     sizes.observe(element);
     return () => {
@@ -56,8 +56,8 @@ function reading(data, index, series, unit) {
   return [moment(data[0][index] * 1000), ...values].join(' · ');
 }
 
-/** @type {(Plot: typeof import('uplot'), element: HTMLElement, series: Series[]) => import('uplot').Options} */
-function options(Plot, element, series) {
+/** @type {(Plot: typeof import('uplot'), element: HTMLElement, series: Series[], unit: string) => import('uplot').Options} */
+function options(Plot, element, series, unit) {
   // A canvas cannot read variables, so the style sheet lends it these properties of the frame.
   const {
     color: text,
@@ -82,7 +82,12 @@ function options(Plot, element, series) {
         grid: { show: false },
         values: (_, ticks, __, ___, step) => ticks.map((at) => tick(at, step)),
       },
-      { ...axis, size: 60, grid: { stroke: grid, width: 1 }, values: (_, ticks) => ticks.map(number) },
+      {
+        ...axis,
+        size: 64 + 5 * unitName(unit).length,
+        grid: { stroke: grid, width: 1 },
+        values: (_, ticks) => ticks.map((value) => quantity(value, unit)),
+      },
     ],
     series: [
       {},

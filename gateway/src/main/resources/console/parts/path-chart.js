@@ -5,10 +5,13 @@ import { html } from '../lib/html.js';
 import { never, ofApplication, useResource } from '../lib/resource.js';
 import { varies } from '../path/geometry.js';
 import { legId, Plot } from '../path/plot.js';
-import { Arrival, captionOf, measureName, NextMove, PathTables } from '../path/words.js';
+import { Arrival, captionOf, measureName, NextMove, PlannedStart } from '../path/words.js';
+import { lazy } from '../shell/lazy.js';
 import { useClusterColour } from './cluster-colour.js';
 import { Card, Empty, Loaded, Tabs } from './layout.js';
 import { ApplicationLink } from './links.js';
+
+const PathTables = lazy(async () => (await import('../path/tables.js')).PathTables);
 
 const PERIODS = { '1h': 'Hour', '24h': '24 hours', '7d': '7 days' };
 
@@ -91,7 +94,7 @@ function Path({ path, featured }) {
       }
       <dl class="path-moves">
         ${told && html`<${Arrival} title=${title} leg=${told} before=${before} now=${path.now} brief=${!selected} />`}
-        <${NextMove} path=${path} />
+        ${path.plannedStart ? html`<${PlannedStart} plan=${path.plannedStart} now=${path.now} />` : html`<${NextMove} path=${path} />`}
       </dl>
       <details onToggle=${(/** @type {{currentTarget: HTMLDetailsElement}} */ event) => showTables(event.currentTarget.open)}>
         <summary class="small">Values and moves as tables</summary>

@@ -4,7 +4,7 @@ import { Icon } from './icon.js';
 
 /** The health, activities and states of applications, copies, clusters, calls, events and findings by tone. Others are neutral. */
 const TONES = {
-  good: ['Up', 'Serving', 'Ready', 'Working', 'ok'],
+  good: ['Up', 'Serving', 'Ready', 'Working', 'Scheduled', 'ok'],
   busy: [
     'Accepted',
     'Placing',

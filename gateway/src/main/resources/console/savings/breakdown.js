@@ -1,9 +1,10 @@
-import { count, number, quantity, span, words } from '../lib/format.js';
+import { count, number, quantity, words } from '../lib/format.js';
 import { html } from '../lib/html.js';
 import { savingText } from '../parts/consumption.js';
 import { Card, Notice } from '../parts/layout.js';
 import { NONE } from '../parts/links.js';
 import { Table } from '../parts/table.js';
+import { basisOf, NEEDS_A_DAY, soundRate } from './rate.js';
 
 /** @typedef {import('../parts/consumption.js').Measure} Measure */
 /** @typedef {{name: string, note?: string, text: (measure: Measure) => string | undefined}} Row */
@@ -48,16 +49,13 @@ const amountColumn = (measure) => [measure.name, ({ text }) => text(measure) ?? 
 /** @type {(names?: string[]) => string} */
 const list = (names = []) => names.join(', ');
 
-/** @param {NonNullable<Api.SavingsLine['perMonth']>} rate */
-const projection = ({ countedSeconds, rough }) =>
-  `Projected from ${span(countedSeconds)}.${rough ? ' That is a rough guess, because prices and carbon change over a day.' : ''}`;
-
 /**
  * Shows where the saving comes from, and the rates per month.
  * @param {{total: Api.SavingsLine, measures: Measure[], notes: Api.UsageNotes}} props
  */
 export function Breakdown({ total, measures, notes }) {
-  const { savedBy, movesByCause, bestFixed, perMonth } = total;
+  const { savedBy, movesByCause, bestFixed } = total;
+  const perMonth = soundRate(total);
   /** @type {(part: string, name: string, note: string) => Row[]} */
   const ifAny = (part, name, note) =>
     measures.some(({ of }) => of(savedBy[part])) ? [row(name, savedBy[part], note)] : [];
@@ -72,6 +70,7 @@ export function Breakdown({ total, measures, notes }) {
       savedBy.forced,
       [`${count(forcedMoves(total), 'move')} in this time`, ...causes].join(' · '),
     ),
+    ...ifAny('waiting', 'By waiting', 'Jobs with a deadline, against the forecast for a start at once.'),
     ...ifAny('unclassified', 'By moves of unknown cause', 'An earlier release did not record it.'),
     ...ifAny(
       'attributed',
@@ -93,6 +92,7 @@ export function Breakdown({ total, measures, notes }) {
     row('Against the first cluster', perMonth.saved),
     row('By moves for gain', perMonth.savedByGain),
     row('By forced moves', perMonth.savedByForcedMoves),
+    ...(measures.some(({ of }) => of(perMonth.savedByWaiting)) ? [row('By waiting', perMonth.savedByWaiting)] : []),
     {
       name: 'Against the best fixed cluster',
       text: (/** @type {Measure} */ measure) =>
@@ -100,10 +100,10 @@ export function Breakdown({ total, measures, notes }) {
     },
   ];
   return html`
-    <${Card} title="Where the saving comes from" note=${!rates && 'A rate per month needs a minute of totals.'}>
+    <${Card} title="Where the saving comes from" note=${!rates && NEEDS_A_DAY}>
       <${Table} columns=${columnsOf('In this time', measures)} rows=${parts} />
     <//>
-    ${rates && html`<${Card} title="Per month" note=${projection(perMonth)}><${Table} columns=${columnsOf('At this rate', measures)} rows=${rates} /><//>`}`;
+    ${rates && html`<${Card} title="Per month" note="Projected ${basisOf(perMonth)}."><${Table} columns=${columnsOf('At this rate', measures)} rows=${rates} /><//>`}`;
 }
 
 /** @param {Api.TrafficUse} traffic */

@@ -10,6 +10,7 @@ import { Card, Empty, Loaded, Notice, PageHead } from '../parts/layout.js';
 import { ApplicationLink, NONE } from '../parts/links.js';
 import { Pager, PeriodFilter, Table, usePeriod } from '../parts/table.js';
 import { Breakdown, Caveats } from './breakdown.js';
+import { basisOf, NEEDS_A_DAY, soundRate } from './rate.js';
 
 /** @typedef {import('../parts/consumption.js').Measure} Measure */
 
@@ -19,11 +20,11 @@ const ALL_MONTHS = '35d';
 export function SavingsPage() {
   const query = { since: usePeriod(), namespace: useParameter('namespace') || null };
   const resource = useResource(
-    withQuery('/savings', { ...query, limit: 50, after: useParameter('after') || null }),
+    withQuery('/savings', { ...query, ratesOfMonth: 'true', limit: 50, after: useParameter('after') || null }),
     never,
   );
   return html`
-    <${PageHead} title="Savings" lead="What chosen moves save, estimated against leaving each component where it was first placed.">
+    <${PageHead} title="Savings" lead="What chosen moves and waiting save, estimated against leaving each component where it was first placed.">
       <${PeriodFilter} />
       <${Download} query=${query} />
     <//>
@@ -48,9 +49,10 @@ function Content({
       <${Months} namespace=${query.namespace} />`;
   }
   const measures = measuresOf(total.used, total.baseline);
-  const note = `Per month, at the rate since ${moment(countedFrom)}.`;
+  const rate = soundRate(total);
+  const note = rate ? `Per month, ${basisOf(rate)}.` : `Since ${moment(countedFrom)}.`;
   /** @type {import('../parts/table.js').Columns<Api.SavingsLine>} */
-  const columns = [['Moves', movesCell, 'number'], ...measures.map(rateColumn)];
+  const columns = [['Moves', movesCell, 'number'], ...measures.map(rate ? rateColumn : sumColumn)];
   /** @param {Api.SavingsLine} line */
   const team = ({ name }) => html`<a class="name strong" href=${here({ namespace: name, after: null })}>${name}</a>`;
   /** @param {Api.SavingsLine} line */
@@ -77,14 +79,14 @@ function Content({
 /** @param {{total: Api.SavingsLine, measures: Measure[]}} props */
 function Forced({ total, measures }) {
   const amounts = measures.flatMap(({ name, unit, of }) => {
-    const amount = of(total.perMonth?.savedByForcedMoves ?? total.savedBy.forced);
+    const amount = of(soundRate(total)?.savedByForcedMoves ?? total.savedBy.forced);
     return amount ? `${name.toLowerCase()} ${savingText(amount, unit)}` : [];
   });
   if (!total.outagesAvoided && !amounts.length) return null;
   return html`
     <${Notice} tone=${total.outagesAvoided ? 'good' : 'info'}>
       ${total.outagesAvoided > 0 && html`<p><strong>${count(total.outagesAvoided, 'outage')} avoided</strong> by failover in this time.</p>`}
-      ${amounts.length > 0 && html`<p>Failovers and other forced moves are nobody’s choice, and count apart${total.perMonth && '. Per month'}: ${amounts.join(', ')}.</p>`}
+      ${amounts.length > 0 && html`<p>Failovers and other forced moves are nobody’s choice, and count apart${soundRate(total) && '. Per month'}: ${amounts.join(', ')}.</p>`}
     <//>`;
 }
 
@@ -121,12 +123,15 @@ function movesCell({ moves, outagesAvoided }) {
 /** @type {(measure: Measure) => import('../parts/table.js').Columns<Api.SavingsLine>[number]} */
 const rateColumn = (measure) => [
   `${measure.name} a month`,
-  ({ perMonth }) => (perMonth ? savedCell(perMonth, measure) : NONE),
+  ({ perMonth }) => (perMonth && !perMonth.rough ? savedCell(perMonth, measure) : NONE),
   'number',
 ];
 
 /** @type {(measure: Measure) => import('../parts/table.js').Columns<Api.SavingsMonth>[number]} */
 const monthColumn = (measure) => [measure.name, ({ total }) => savedCell(total, measure), 'number'];
+
+/** @type {(measure: Measure) => import('../parts/table.js').Columns<Api.SavingsLine>[number]} */
+const sumColumn = (measure) => [measure.name, (line) => savedCell(line, measure), 'number'];
 
 /** @type {(sums: ChoiceSums, measure: Measure) => Children} */
 function savedCell({ used, baseline, savedByChoice }, { unit, of }) {
@@ -139,7 +144,8 @@ function savedCell({ used, baseline, savedByChoice }, { unit, of }) {
 
 /** @param {{measure: Measure, total: Api.SavingsLine, period: string, periods: Api.SavingsReport['periods']}} props */
 function Total({ measure: { name, unit, of }, total, period, periods }) {
-  const sums = total.perMonth ?? total;
+  const rate = soundRate(total);
+  const sums = rate ?? total;
   const [used, baseline, saved] = [of(sums.used), of(sums.baseline), of(sums.savedByChoice)];
   if (used == null || baseline == null || saved == null) {
     return html`<${Card} title=${name}><${Empty} icon="info" title="Not known">The clusters in use have no value for it.<//><//>`;
@@ -158,8 +164,8 @@ function Total({ measure: { name, unit, of }, total, period, periods }) {
   return html`
     <${Card} title=${name} aside=${html`<${Difference} amount=${baseline - saved} reference=${baseline} />`}>
       <div class="body">
-        <p><span class="figure">${quantity(Math.abs(saved), unit)}</span> ${saved < 0 ? 'more' : 'saved'} ${total.perMonth ? 'a month' : 'so far'}</p>
-        ${total.perMonth && html`<p class="small muted">${savingText(of(total.savedByChoice) ?? 0, unit)} in ${span(total.perMonth.countedSeconds)}${total.perMonth.rough && ', so a rough guess'}</p>`}
+        <p><span class="figure">${quantity(Math.abs(saved), unit)}</span> ${saved < 0 ? 'more' : 'saved'} ${rate ? 'a month' : 'so far'}</p>
+        <p class="small muted">${rate ? `Projected ${basisOf(rate)}.` : NEEDS_A_DAY}</p>
         <div class="amounts small">${bar('Used', used, 'series-0')}${bar('Without moves', baseline, 'neutral')}</div>
       </div>
       ${periods.length > 1 && html`<${Chart} label=${name} unit=${unit} series=${series} />`}

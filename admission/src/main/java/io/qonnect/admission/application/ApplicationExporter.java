@@ -12,6 +12,7 @@ import io.qonnect.kb.application.EntrySplitter;
 import io.qonnect.kb.application.IgnoredFields;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
+import io.qonnect.kb.application.RunSpec;
 import io.qonnect.kb.application.ServiceLevel;
 import io.qonnect.kb.application.StatedTraffic;
 import io.qonnect.kb.cluster.Tier;
@@ -20,6 +21,8 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.tenant.ClusterLimit;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +117,7 @@ public final class ApplicationExporter {
         if (component.startDeadlineSeconds() != null) {
             at.put("startDeadline", component.startDeadlineSeconds() + "s");
         }
+        Optional.ofNullable(component.run()).ifPresent(run -> writeRun(at.putObject("run"), run));
         if (component.adopt()) {
             at.put("adopt", true);
         }
@@ -129,6 +133,12 @@ public final class ApplicationExporter {
             at.set("overrides", Json.mapper().valueToTree(component.overrides()));
         }
         at.putArray("manifests").addAll(GeneratedServiceRemover.remove(DataFieldWriter.manifestsAsWritten(component)));
+    }
+
+    private static void writeRun(ObjectNode at, RunSpec run) {
+        at.put("finishBy", Objects.toString(run.finishBy(), run.withinSeconds() + "s"))
+                .put("takes", run.takesSeconds() + "s");
+        Optional.ofNullable(run.countedFrom()).ifPresent(time -> at.put("countedFrom", time.toString()));
     }
 
     private static void writeIgnoredFields(ObjectNode at, IgnoredFields fields) {

@@ -349,6 +349,7 @@ public final class ApplicationReader {
                     .serviceLevel(draft.serviceLevel().orElse(null))
                     .spread(draft.spread().orElse(null))
                     .data(draft.data().orElse(null))
+                    .run(new RunReader(checks).read(draft, hooks.isOrdered()).orElse(null))
                     .overrides(new OverrideReader(checks, draft).read())
                     .foreignServices(connectivity.foreignServices(draft))
                     .addresses(connectivity.addresses(draft))

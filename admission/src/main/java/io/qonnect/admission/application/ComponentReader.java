@@ -41,6 +41,7 @@ final class ComponentReader {
             "connectivity",
             "placement",
             "startDeadline",
+            "run",
             "adopt",
             "entry",
             "serviceLevel",

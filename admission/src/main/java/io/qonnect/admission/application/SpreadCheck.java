@@ -162,7 +162,7 @@ final class SpreadCheck {
     }
 
     /** Whether an object has pods that do not end, or is a custom resource whose operator may run such pods. */
-    private static boolean mayKeepRunning(Manifest object) {
+    static boolean mayKeepRunning(Manifest object) {
         return object.kind().isLongRunning() || object.kind().isIntegration() || object.kind() == ManifestKind.Custom;
     }
 

@@ -50,7 +50,7 @@ public final class ChangeAdmission {
         Optional<Tenant> tenant = tenants.apply(key.namespace());
         this.kept = kept;
         this.current = namespace.version(key.name());
-        Wish asked = wish(request, tenant, current, offset)
+        Wish asked = wish(request, tenant, current, offset, at)
                 .published(request.headers().author(), at)
                 .withRollback(request.headers().rollback())
                 .withAtOnce(request.headers().atOnce());
@@ -120,9 +120,15 @@ public final class ChangeAdmission {
     }
 
     private static Wish wish(
-            ChangeRequest request, Optional<Tenant> tenant, Optional<CurrentVersion> current, long offset) {
+            ChangeRequest request,
+            Optional<Tenant> tenant,
+            Optional<CurrentVersion> current,
+            long offset,
+            @Nullable Instant at) {
         AppKey key = request.key();
-        ApplicationSpec spec = request.spec();
+        ApplicationSpec spec = request.spec() == null || at == null
+                ? request.spec()
+                : request.spec().publishedAt(at);
         if (spec != null) {
             List<String> restoredTo = request.headers().restoredTo();
             Application written = new Application(

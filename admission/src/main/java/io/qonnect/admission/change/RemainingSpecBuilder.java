@@ -140,6 +140,12 @@ final class RemainingSpecBuilder {
                 .movedTo(component.movedTo())
                 .spread(component.spread())
                 .data(component.data())
+                .run(
+                        manifests.stream()
+                                        .anyMatch(object ->
+                                                ManifestKind.ofManifest(object).equals(Optional.of(ManifestKind.Job)))
+                                ? component.run()
+                                : null)
                 .ignoreDifferences(component.ignoreDifferences().stream()
                         .filter(fields -> withEntry.stream().anyMatch(fields::matches))
                         .toList())

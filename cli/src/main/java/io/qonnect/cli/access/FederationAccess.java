@@ -8,6 +8,7 @@ import io.qonnect.client.store.FederationView;
 import io.qonnect.client.store.ViewFeed;
 import io.qonnect.client.store.Visibility;
 import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.client.store.versions.ApplicationVersionCollector;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
@@ -44,6 +45,11 @@ public interface FederationAccess extends ChangeAccess {
     void readVersions(ApplicationVersionCollector collector, FederationView view);
 
     Savings savings(Instant since, Predicate<AppKey> wanted);
+
+    /** Returns the sums from which monthly figures come. */
+    Savings lastMonth(Instant now, Predicate<AppKey> wanted);
+
+    ValueHistory valueHistory(Instant now);
 
     /** Reads some topics and the recent readings, and inspects the brokers. That Kafka does not answer is a result, and no failure. */
     Inspection inspect(FederationView view, LatestReadings readings, Predicate<String> topics);

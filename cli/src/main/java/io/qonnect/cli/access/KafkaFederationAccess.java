@@ -20,6 +20,7 @@ import io.qonnect.client.store.TopicRecord;
 import io.qonnect.client.store.ViewFeed;
 import io.qonnect.client.store.Visibility;
 import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.client.store.versions.ApplicationVersionCollector;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.kb.name.AppKey;
@@ -190,6 +191,18 @@ public final class KafkaFederationAccess implements FederationAccess {
     public Savings savings(Instant since, Predicate<AppKey> wanted) {
         KafkaConnectionSettings kafka = brokers.kafka();
         return resultWithSpinner(() -> UsageHistoryReader.read(kafka, since, wanted));
+    }
+
+    @Override
+    public Savings lastMonth(Instant now, Predicate<AppKey> wanted) {
+        KafkaConnectionSettings kafka = brokers.kafka();
+        return resultWithSpinner(() -> UsageHistoryReader.readLastMonth(kafka, now, wanted));
+    }
+
+    @Override
+    public ValueHistory valueHistory(Instant now) {
+        KafkaConnectionSettings kafka = brokers.kafka();
+        return resultWithSpinner(() -> UsageHistoryReader.readValues(kafka, now));
     }
 
     /** Reads the topics to their ends twice: a record from the first pass may refer to a decision that was written meanwhile, which would otherwise be reported as lost. */

@@ -1,10 +1,12 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Constraint;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.ServiceLevel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +43,15 @@ final class ApplicationSpecFormatter {
                 .filter(ComponentSpec::adopt)
                 .forEach(c -> lines.add("Takes over what runs already under the names of " + c.name() + "."));
         spec.components().forEach(c -> serviceLevel(c).ifPresent(lines::add));
+        spec.components()
+                .forEach(c -> Optional.ofNullable(c.run())
+                        .ifPresent(run -> lines.add("Lets " + c.name() + " wait for its best "
+                                + DisplayFormatter.span(run.takes())
+                                + (run.withinSeconds() == null
+                                        ? " before " + run.finishBy()
+                                        : " within " + DisplayFormatter.span(Duration.ofSeconds(run.withinSeconds()))
+                                                + " of publishing")
+                                + ".")));
         if (!spec.labels().isEmpty()) {
             lines.add("Has the labels "
                     + spec.labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");

@@ -1,5 +1,6 @@
 package io.qonnect.cli.page;
 
+import io.qonnect.client.status.component.AppState;
 import io.qonnect.client.status.component.ComponentDataStatus;
 import io.qonnect.client.status.component.ComponentStatus;
 import io.qonnect.client.status.component.ComponentStatus.CopyStatus;
@@ -40,7 +41,8 @@ record ComponentRow(
                 rows.add(new ComponentRow(NONE, slot.state().name(), NONE, NONE, NONE, why, why));
             }
         }
-        return rows.isEmpty() ? List.of(new ComponentRow(NONE, NONE, NONE, NONE, NONE, pending, pending)) : rows;
+        String why = component.state() == AppState.Scheduled ? String.valueOf(component.why()) : pending;
+        return rows.isEmpty() ? List.of(new ComponentRow(NONE, NONE, NONE, NONE, NONE, pending, why)) : rows;
     }
 
     private static ComponentRow ofSites(ComponentStatus component, SpreadStatus spread, String pending) {

@@ -7,18 +7,16 @@ import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
 import io.qonnect.kb.decision.MoveCause;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.history.TrafficUse;
 import io.qonnect.kb.history.UsageNotes;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.text.Phrases;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Formats the second half of {@code qonnect report}: where a saving comes from, and how far it can be trusted. */
 final class SavingsBreakdownFormatter {
@@ -32,6 +30,9 @@ final class SavingsBreakdownFormatter {
         Table parts = new Table(List.of("SAVED", "MONEY", "ENERGY", "CARBON"));
         parts.row(cells("against the first cluster", total.saved()));
         parts.row(cells("- by moves for gain", total.savedBy(SavingPart.gain)));
+        if (total.savedBy(SavingPart.waiting).hasAmount()) {
+            parts.row(cells("- by waiting", total.savedBy(SavingPart.waiting)));
+        }
         parts.row(cells("- by forced moves", total.savedBy(SavingPart.forced)));
         if (total.savedBy(SavingPart.unclassified).hasAmount()) {
             parts.row(cells("- by moves of unknown cause", total.savedBy(SavingPart.unclassified)));
@@ -43,7 +44,7 @@ final class SavingsBreakdownFormatter {
             parts.row(cells("of that, only if nodes go", total.savedBy(SavingPart.ifNodesGo)));
         }
         parts.row(bestFixed(total));
-        MonthlyRate rate = total.perMonth();
+        MonthlyRate rate = total.soundRate().orElse(null);
         return parts.text(width, 1)
                 + (rate == null ? "" : "\n" + perMonth(rate, total.bestFixed()).text(width, 1));
     }
@@ -79,11 +80,14 @@ final class SavingsBreakdownFormatter {
     }
 
     private static Table perMonth(MonthlyRate rate, BestFixed best) {
-        return new Table(List.of("PER MONTH", "MONEY", "ENERGY", "CARBON"))
+        Table table = new Table(List.of("PER MONTH", "MONEY", "ENERGY", "CARBON"))
                 .row(cells("used", rate.used()))
                 .row(cells("saved against the first cluster", rate.saved()))
-                .row(cells("- by moves for gain", rate.savedByGain()))
-                .row(cells("- by forced moves", rate.savedByForcedMoves()))
+                .row(cells("- by moves for gain", rate.savedByGain()));
+        if (rate.savedByWaiting().hasAmount()) {
+            table.row(cells("- by waiting", rate.savedByWaiting()));
+        }
+        return table.row(cells("- by forced moves", rate.savedByForcedMoves()))
                 .row(withBounds(cells("saved against the best fixed cluster", rate.savedAgainstBestFixed()), best));
     }
 
@@ -119,7 +123,7 @@ final class SavingsBreakdownFormatter {
             lines.add("Traffic between clusters, included in the money: " + traffic(total.traffic())
                     + "; in the first clusters " + traffic(total.baselineTraffic()) + ".");
         }
-        lines.add(projection(total.perMonth()));
+
         notes.estimated()
                 .forEach((quantity, clusters) ->
                         lines.add("From estimated values: " + quantity + " in " + names(clusters) + "."));
@@ -128,14 +132,6 @@ final class SavingsBreakdownFormatter {
                         lines.add("Stale, at least for a time, and counted at the last known value: " + quantity
                                 + " in " + names(clusters) + "."));
         return lines.stream().map(line -> DisplayFormatter.plain(line) + "\n").collect(Collectors.joining());
-    }
-
-    private static String projection(@Nullable MonthlyRate rate) {
-        if (rate == null) {
-            return "A rate per month needs a minute of totals.";
-        }
-        return "Per month: projected from " + DisplayFormatter.span(Duration.ofSeconds(rate.countedSeconds()))
-                + (rate.rough() ? ". That is a rough guess, because prices and carbon change over a day." : ".");
     }
 
     private static List<String> bestFixedRemarks(BestFixed best, UsageNotes notes) {

@@ -4,13 +4,18 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.MoveCause;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +34,31 @@ public final class SavingsReportFormatter {
     /** Returns the tables and remarks, with the tables fitted to a width. The most recent moves follow if requested. */
     public static String text(Savings savings, boolean withMoves, int width) {
         String remarks = SavingsBreakdownFormatter.remarks(savings) + remarks(savings);
-        return usage(savings, withMoves, width) + "\n" + SavingsBreakdownFormatter.tables(savings.total(), width)
+        return summary(savings.total()) + "\n\n" + usage(savings, withMoves, width) + "\n"
+                + SavingsBreakdownFormatter.tables(savings.total(), width)
                 + SavingsTeamFormatter.perMonth(savings, width) + (remarks.isEmpty() ? "" : "\n" + remarks);
+    }
+
+    private static String summary(Savings.Line total) {
+        return total.soundRate()
+                .map(rate -> "Per month, from " + rate.basis() + " of history, by chosen moves and waiting:\n"
+                        + SavingsTeamFormatter.summary(rate.savedByChoice(), rate.baseline()))
+                .orElseGet(() -> "So far, by chosen moves and waiting (a monthly figure needs a day of history):\n"
+                        + SavingsTeamFormatter.summary(total.savedByChoice(), total.baseline()));
+    }
+
+    /** Returns a line for each component whose Jobs wait, after an empty line; nothing if none does. */
+    public static String waitingJobs(Map<AppKey, Decision> decisions, Predicate<AppKey> wanted) {
+        String lines = new TreeMap<>(decisions)
+                .entrySet().stream()
+                        .filter(one -> wanted.test(one.getKey()))
+                        .flatMap(one -> one.getValue().runs().entrySet().stream()
+                                .filter(run -> run.getValue().waits())
+                                .map(run -> DisplayFormatter.plain(run.getValue()
+                                                .explainWait(DisplayFormatter.app(one.getKey()) + ": " + run.getKey()))
+                                        + "\n"))
+                        .collect(Collectors.joining());
+        return lines.isEmpty() ? "" : "\n" + lines;
     }
 
     /** Returns only the tables of what was used and saved against the first cluster, and the moves if requested. */

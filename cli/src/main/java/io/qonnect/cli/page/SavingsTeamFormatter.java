@@ -6,7 +6,7 @@ import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.store.usage.SavingsMonth;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,7 @@ public final class SavingsTeamFormatter {
 
     /** Returns the rate per month of each namespace, after an empty line; nothing if there is no rate yet. */
     static String perMonth(Savings savings, int width) {
-        if (savings.total().perMonth() == null) {
+        if (savings.total().soundRate().isEmpty()) {
             return "";
         }
         Table table = new Table(header("CHOSEN MOVES, PER MONTH"));
@@ -34,8 +34,14 @@ public final class SavingsTeamFormatter {
         return "\n" + table.text(width, 1);
     }
 
+    /** Returns a line each for the money, energy and carbon that were saved. */
+    static String summary(EstimatedConsumption saved, EstimatedConsumption baseline) {
+        return "  money   %s\n  energy  %s\n  carbon  %s"
+                .formatted(row(List.of(), saved, baseline).toArray());
+    }
+
     private static void rate(Table table, String name, @Nullable MonthlyRate rate) {
-        if (rate != null) {
+        if (rate != null && !rate.rough()) {
             table.row(row(List.of(name), rate.savedByChoice(), rate.baseline()));
         }
     }

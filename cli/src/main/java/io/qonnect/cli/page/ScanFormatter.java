@@ -4,7 +4,7 @@ import io.qonnect.cli.render.Table;
 import io.qonnect.client.analysis.scan.ScanReport;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.text.Phrases;
 import java.util.List;
 import java.util.Objects;

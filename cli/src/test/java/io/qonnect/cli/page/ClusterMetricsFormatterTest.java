@@ -23,7 +23,7 @@ class ClusterMetricsFormatterTest {
     private static Fact reading(double value, String unit, @Nullable Double unconfirmed, ValueTrend.Step... steps) {
         ValueTrend.Range exact = ValueTrend.Range.of(value);
         ValueTrend trend = new ValueTrend(
-                NOW.plusSeconds(900), exact, exact, unconfirmed, ValueTrend.Outlook.Calendar, List.of(steps));
+                NOW.plusSeconds(900), exact, exact, unconfirmed, ValueTrend.Outlook.Calendar, List.of(steps), null);
         return Fact.builder(value, unit, FactState.Fresh, "grid")
                 .observedAt(NOW.minusSeconds(30))
                 .course(trend)

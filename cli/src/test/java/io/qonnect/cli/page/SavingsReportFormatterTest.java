@@ -78,12 +78,9 @@ class SavingsReportFormatterTest {
               "notes": {"stale": {"carbon": ["north"]}}}]}
             """)), false);
         assertThat(text)
-                .doesNotContain("Best fixed cluster in hindsight")
+                .doesNotContain("Best fixed cluster in hindsight", "PER MONTH")
                 .contains(
-                        "PER MONTH",
-                        "87.6 kg",
-                        "at least -17.52 kg",
-                        "That is a rough guess",
+                        "a monthly figure needs a day of history",
                         "at least -2 g",
                         "last known value: carbon in north",
                         "at least in part: energy")

@@ -94,6 +94,7 @@ public record AppStatus(
             AppState.Partial,
             AppState.Deleting,
             AppState.Retiring,
+            AppState.Scheduled,
             AppState.Serving);
 
     /** Returns every application that is not deleted, or still has a component in some cluster. */
@@ -124,7 +125,7 @@ public record AppStatus(
                 .collect(Collectors.toMap(
                         ComponentStatus::component, c -> String.valueOf(c.cluster()), (a, b) -> a, LinkedHashMap::new));
         AppState state = state(components, spec.isPresent());
-        boolean serves = state == AppState.Serving || state == AppState.Retiring;
+        boolean serves = state == AppState.Serving || state == AppState.Retiring || state == AppState.Scheduled;
         List<String> failures = serves ? ServiceCallLister.failures(view, application, visibility) : List.of();
         Optional<RolloutStatus> rollout = RolloutStatus.of(view, application);
         Map<String, SpreadStatus> spread = new LinkedHashMap<>();

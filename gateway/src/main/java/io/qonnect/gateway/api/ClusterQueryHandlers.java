@@ -1,15 +1,15 @@
 package io.qonnect.gateway.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.qonnect.client.analysis.path.PastValues;
 import io.qonnect.client.analysis.path.TimeGrid;
 import io.qonnect.client.analysis.path.ValueCurve;
 import io.qonnect.client.select.LabelSelector;
 import io.qonnect.client.status.ClusterStatus;
 import io.qonnect.client.status.SentSecretList;
 import io.qonnect.client.store.FederationView;
+import io.qonnect.client.store.values.ClusterMetricHistory;
+import io.qonnect.client.store.values.PastValues;
 import io.qonnect.gateway.access.Rights;
-import io.qonnect.gateway.model.ClusterMetricHistory;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.kb.cluster.ClusterProfile;

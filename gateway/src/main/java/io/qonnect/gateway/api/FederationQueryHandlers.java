@@ -48,7 +48,7 @@ final class FederationQueryHandlers {
      *     are Disconnected
      * @param moves the newest groups of moves
      * @param moving the first few components whose new copy starts now
-     * @param savings the savings of the last 24 hours
+     * @param savings the savings of the last 24 hours, with the rate of the last month
      */
     record Overview(
             Headline headline,
@@ -83,7 +83,7 @@ final class FederationQueryHandlers {
 
     ApiReply overview(ApiRequest request) {
         Instant since = request.since(DAY);
-        Savings.Line saved = savings.since(request.now().minus(DAY), request).total();
+        Savings.Line saved = savings.recent(request.now().minus(DAY), request).total();
         return ApiReply.json(models.present().read(state -> {
             List<VisibleApplication> shown =
                     ApplicationQueryHandlers.visibleApplications(state, request).toList();

@@ -4,7 +4,7 @@ import io.qonnect.client.analysis.path.ComponentPath;
 import io.qonnect.client.analysis.path.ComponentPathBuilder;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import io.qonnect.client.status.component.ComponentStatus;
-import io.qonnect.gateway.model.ClusterMetricHistory;
+import io.qonnect.client.store.values.ClusterMetricHistory;
 import io.qonnect.gateway.model.CurrentFederationState;
 import io.qonnect.gateway.model.GatewayModels;
 import io.qonnect.gateway.model.MoveForecastCache;

@@ -32,7 +32,8 @@ final class SavingsQueryHandlers {
     private final Cache<SumKey, Savings> sums =
             Caffeine.newBuilder().maximumSize(CACHED_SUMS).build();
 
-    private record SumKey(Instant since, NamespaceSet viewed, Optional<String> namespace, long historyOffset) {}
+    private record SumKey(
+            Instant since, boolean month, NamespaceSet viewed, Optional<String> namespace, long historyOffset) {}
 
     /**
      * The estimated consumption and savings of applications.
@@ -67,19 +68,39 @@ final class SavingsQueryHandlers {
      * Returns the summed savings of the applications that a request selects. The start time is rounded down to a
      * minute.
      */
-    Savings since(Instant time, ApiRequest request) {
-        SumKey key = new SumKey(
+    private Savings since(Instant time, ApiRequest request) {
+        return sums.get(
+                key(time, false, request),
+                key -> historyModel.history(history -> history.savings(key.since(), request::includes)));
+    }
+
+    /** Returns the sums of the last hours or days, with the rates of the last month. */
+    Savings recent(Instant since, ApiRequest request) {
+        Savings month = sums.get(
+                key(request.now(), true, request),
+                key -> historyModel.history(history -> history.lastMonth(request.now(), request::includes)));
+        return since(since, request).withRatesOf(month);
+    }
+
+    private Savings asked(ApiRequest request) {
+        Instant since = request.since(DEFAULT_SPAN);
+        return request.flag("ratesOfMonth") || request.text("since").isEmpty()
+                ? recent(since, request)
+                : since(since, request);
+    }
+
+    private SumKey key(Instant time, boolean month, ApiRequest request) {
+        return new SumKey(
                 time.truncatedTo(ChronoUnit.MINUTES),
+                month,
                 request.rights().view(),
                 request.text("namespace"),
                 historyModel.historyOffset());
-        return sums.get(
-                key, absent -> historyModel.history(history -> history.savings(key.since(), request::includes)));
     }
 
     ApiReply report(ApiRequest request) {
         Instant since = request.since(DEFAULT_SPAN);
-        Savings savings = since(since, request);
+        Savings savings = asked(request);
         boolean hourly = !since.isBefore(request.now().minus(UsageHistoryAggregator.HOURLY));
         return ApiReply.json(new SavingsReport(
                 savings.estimates(),
@@ -106,7 +127,7 @@ final class SavingsQueryHandlers {
                         .findFirst()
                         .orElseThrow(() -> request.invalidParameter("by", "application, namespace or month")))
                 .orElse(SavingsCsvWriter.Grouping.application);
-        return ApiReply.text("text/csv", SavingsCsvWriter.text(since(request.since(DEFAULT_SPAN), request), by))
+        return ApiReply.text("text/csv", SavingsCsvWriter.text(asked(request), by))
                 .with("Content-Disposition", "attachment; filename=\"savings.csv\"");
     }
 }

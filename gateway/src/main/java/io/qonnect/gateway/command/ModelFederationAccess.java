@@ -14,6 +14,7 @@ import io.qonnect.client.store.TopicRecord;
 import io.qonnect.client.store.ViewFeed;
 import io.qonnect.client.store.Visibility;
 import io.qonnect.client.store.usage.Savings;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.client.store.versions.ApplicationVersionCollector;
 import io.qonnect.gateway.access.Rights;
 import io.qonnect.gateway.api.ApiError;
@@ -193,6 +194,17 @@ final class ModelFederationAccess implements FederationAccess {
     public Savings savings(Instant since, Predicate<AppKey> wanted) {
         Visibility reader = reader();
         return models.past().history(history -> history.savings(since, wanted.and(reader::shows)));
+    }
+
+    @Override
+    public Savings lastMonth(Instant now, Predicate<AppKey> wanted) {
+        Visibility reader = reader();
+        return models.past().history(history -> history.lastMonth(now, wanted.and(reader::shows)));
+    }
+
+    @Override
+    public ValueHistory valueHistory(Instant now) {
+        return models.past().valueHistory(now);
     }
 
     /** Inspects the brokers only for a user who may view all. The second copy has the decisions that the first one's reports refer to. */

@@ -47,7 +47,7 @@ public record ResourceHealth(Kind kind, String reason, String message) {
      */
     public static ResourceHealth of(AppStatus status, boolean wasReady) {
         Kind kind = switch (status.state()) {
-            case Serving, Retiring -> Kind.Ready;
+            case Serving, Retiring, Scheduled -> Kind.Ready;
             case Moving, Placing -> wasReady && status.serving() == status.components() ? Kind.Ready : Kind.Reconciling;
             case Accepted, FailingOver, Deleting, Deleted -> Kind.Reconciling;
             case Stalled, Pending, Partial, NotAvailable, Disconnected -> Kind.Stalled;

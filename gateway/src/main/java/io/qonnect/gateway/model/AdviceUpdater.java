@@ -110,7 +110,11 @@ public final class AdviceUpdater implements AutoCloseable {
         long before = cpuNanos.getAsLong();
         try {
             if (planning) {
-                advisor.plan(models.present().read(state -> DryRunSnapshot.of(state.view())), any -> true, now);
+                advisor.plan(
+                        models.present().read(state -> DryRunSnapshot.of(state.view())),
+                        models.past().valueHistory(now),
+                        any -> true,
+                        now);
             } else {
                 advisor.examineNext();
             }

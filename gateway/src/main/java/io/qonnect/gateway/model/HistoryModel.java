@@ -1,12 +1,13 @@
 package io.qonnect.gateway.model;
 
-import io.qonnect.admission.reading.ReadingParser;
-import io.qonnect.client.analysis.path.PastValues;
 import io.qonnect.client.status.sources.LatestReadings;
 import io.qonnect.client.status.sources.ReceivedReading;
 import io.qonnect.client.store.TopicRecord;
 import io.qonnect.client.store.Visibility;
 import io.qonnect.client.store.usage.UsageHistoryAggregator;
+import io.qonnect.client.store.values.ClusterMetricHistory;
+import io.qonnect.client.store.values.PastValues;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.record.Json;
@@ -50,7 +51,7 @@ public final class HistoryModel {
             historyOffset = record.offset();
         } else if (record.topic().equals(Topics.READINGS)) {
             readings.accept(record);
-            ReadingParser.read(value, written).value().ifPresent(reading -> metricHistory.accept(reading, now));
+            metricHistory.accept(record, now);
         } else if (record.partition() == 0) {
             Json.tryRead(value, ClusterProfile.class).ifPresent(profile -> metricHistory.accept(profile, written, now));
         }
@@ -84,6 +85,10 @@ public final class HistoryModel {
                 return metricHistory.past(cluster, metric, cluster.fact(metric), now);
             }
         };
+    }
+
+    public synchronized ValueHistory valueHistory(Instant now) {
+        return new ValueHistory(values(now), history.begin(any -> true).orElse(now));
     }
 
     /** Returns the last record of each series of readings, oldest first. */

@@ -40,7 +40,7 @@ class ConsoleSavingsIT {
 
             open(browser, gateway);
 
-            browser.awaitText("[aria-label='Money']", "saved a month", "11.5 EUR saved in 24 h");
+            browser.awaitText("[aria-label='Money']", "saved a month", "from 1 day of history");
             browser.awaitText("[aria-label='By application']", "45.6 EUR saved", "1 outage avoided");
             browser.awaitText("[aria-label='By month']", "Outages avoided");
             browser.awaitText(

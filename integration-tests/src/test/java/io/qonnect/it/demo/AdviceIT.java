@@ -9,6 +9,9 @@ import io.qonnect.cli.Main;
 import io.qonnect.client.analysis.advice.Advice;
 import io.qonnect.client.analysis.advice.AdviceReport;
 import io.qonnect.client.analysis.advice.Saving;
+import io.qonnect.client.analysis.whatif.WhatIfAnswer;
+import io.qonnect.client.analysis.whatif.WhatIfEvaluator;
+import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import io.qonnect.client.context.FederationContext;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.status.AppStatus;
@@ -18,9 +21,9 @@ import io.qonnect.client.store.TopicRecord;
 import io.qonnect.client.text.EstimateFormat;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
 import io.qonnect.it.testbed.NeedsTools;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.planner.status.HealthStatus;
@@ -109,9 +112,12 @@ class AdviceIT {
         topics.readToEnd();
         Saving saving = Objects.requireNonNull(advice.saving());
         double before = perHour(advice, saving.unit());
+        // Advice is for a week's values, which MonthlyFiguresTest checks. Only the present hour can be observed here.
+        WhatIfAnswer thisHour = WhatIfEvaluator.answer(
+                        DryRunSnapshot.of(view), Objects.requireNonNull(advice.question()), Instant.now())
+                .only(advice.applications()::contains);
         Map<String, String> promised = new TreeMap<>(places(advice));
-        advice.preview()
-                .moves()
+        thisHour.moves()
                 .forEach(move -> promised.put(
                         move.application().component(move.component()).toString(), move.to()));
 
@@ -131,17 +137,17 @@ class AdviceIT {
                                 .isAfter(settled)));
 
         double after = perHour(advice, saving.unit());
-        double promisedAfter = advice.preview().after().byUnit().getOrDefault(saving.unit(), Double.NaN);
+        double promisedAfter = thisHour.after().byUnit().getOrDefault(saving.unit(), Double.NaN);
         print(
                 advice,
                 promised + ", "
                         + change(
-                                advice.preview().before().byUnit().getOrDefault(saving.unit(), Double.NaN),
+                                thisHour.before().byUnit().getOrDefault(saving.unit(), Double.NaN),
                                 promisedAfter,
                                 saving.unit()),
                 places(advice) + ", " + change(before, after, saving.unit()));
         assumeSameHour(advice);
-        assertThat(after).isLessThan(before).isCloseTo(promisedAfter, withinPercentage(2));
+        assertThat(after).isCloseTo(thisHour.moves().isEmpty() ? before : promisedAfter, withinPercentage(2));
     }
 
     private void lose(TopicFollower topics, FederationContext context, Advice advice) throws Exception {

@@ -1,6 +1,7 @@
 package io.qonnect.it.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -45,8 +47,17 @@ class ExampleIT {
         assertThat(run(0, "up", "--example", "regions")).contains("the applications are ready", "This is an example");
         FederationContext context =
                 FederationContext.read(FederationContext.DEFAULT_NAME, Map.of("XDG_STATE_HOME", state.toString()));
-        assertThat(session(context).path("example").asText()).startsWith("This is an example");
+        assertThat(get(context, "session").path("example").asText()).startsWith("This is an example");
         assertThat(run(2, "up", "--profile", "fast")).contains("runs with --profile default");
+
+        JsonNode reported =
+                Json.mapper().readTree(run(0, "report", "-o", "json")).at("/total/perMonth/savedByChoice");
+        JsonNode shown = get(context, "overview").at("/savings/perMonth/savedByChoice");
+        for (String amount : List.of("/money/EUR", "/wattHours", "/grams")) {
+            assertThat(shown.at(amount).asDouble())
+                    .isPositive()
+                    .isCloseTo(reported.at(amount).asDouble(), withinPercentage(1));
+        }
 
         FederationView view = new FederationView();
         SavingsAggregator week = new SavingsAggregator(Instant.EPOCH, application -> true);
@@ -91,9 +102,9 @@ class ExampleIT {
         run(0, "down");
     }
 
-    private static JsonNode session(FederationContext context) throws IOException, InterruptedException {
+    private static JsonNode get(FederationContext context, String path) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
-                        LocalGateway.of(context).orElseThrow().address().resolve("/api/v1/session"))
+                        LocalGateway.of(context).orElseThrow().address().resolve("/api/v1/" + path))
                 .build();
         return Json.mapper()
                 .readTree(HttpClient.newHttpClient()

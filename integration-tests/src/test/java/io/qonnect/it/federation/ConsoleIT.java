@@ -10,9 +10,9 @@ import io.qonnect.it.console.Browser;
 import io.qonnect.it.operations.Operator;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.fixture.TestRecords;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kubernetes.ApiResource;
@@ -158,7 +158,7 @@ class ConsoleIT {
 
         browser.click("Savings");
 
-        browser.awaitText("tbody", "console-past 0", "EUR saved 25 %", "MWh more 25 %");
+        browser.awaitText("tbody", "console-past 0", "10 EUR saved 25 %", "500 Wh more 25 %");
     }
 
     @Test

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.builder.RecordStyle;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -187,9 +189,9 @@ public record ApplicationSpec(
                 components.stream().map(c -> c.withMovedTo(moves.get(c.name()))).toList());
     }
 
-    /** Whether both have the same labels and moves by hand. A document states these in its metadata, and the hash leaves them out. */
+    /** Whether both have the same labels, moves by hand and deadlines. The hash leaves out the first two, and the time from which a deadline counts. */
     public boolean hasSameMetadata(ApplicationSpec other) {
-        return labels.equals(other.labels) && movesByHand().equals(other.movesByHand());
+        return labels.equals(other.labels) && movesByHand().equals(other.movesByHand()) && runs().equals(other.runs());
     }
 
     public boolean ordersHooks() {
@@ -214,5 +216,20 @@ public record ApplicationSpec(
                         .flatMap(other -> other.manifests().stream())
                         .filter(manifest -> component.shared().contains(ObjectIds.of(manifest)))
                         .toList();
+    }
+
+    /** Returns the deadlines of those components that have one. */
+    public List<RunSpec> runs() {
+        return components.stream()
+                .map(ComponentSpec::run)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Returns this spec with deadlines that count from the given time, unless they name another. */
+    public ApplicationSpec publishedAt(Instant time) {
+        return withComponents(components.stream()
+                .map(c -> c.run() == null ? c : c.withRun(c.run().publishedAt(time)))
+                .toList());
     }
 }

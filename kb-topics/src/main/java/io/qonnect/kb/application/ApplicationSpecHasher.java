@@ -27,6 +27,12 @@ public final class ApplicationSpecHasher {
         ((ObjectNode) tree).remove("labels");
         tree.path("components").forEach(component -> ((ObjectNode) component).remove("movedTo"));
         tree.path("components").forEach(component -> ((ObjectNode) component.path("affinity")).remove("writtenNames"));
+        // A hub compares the hash of its resource with the stored one, and does not know the time of publishing.
+        for (JsonNode component : tree.path("components")) {
+            if (component.path("run") instanceof ObjectNode run) {
+                run.remove("countedFrom");
+            }
+        }
         return JsonHash.of(SecretSealer.withoutCiphertext(tree));
     }
 }

@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrides patches by cluster label, see {@link ClusterOverrides}
  * @param namespaceLabels the labels that the application wants on its namespace, see {@link SidecarInjection}
  * @param orderedHooks whether the hooks of the application run in their stages, and not as ordinary objects
+ * @param run the deadline of the component's Jobs; null = they start at once
  */
 @Value.Builder
 @RecordStyle
@@ -72,7 +73,8 @@ public record ComponentSpec(
         @Nullable DataSpec data,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ClusterOverride> overrides,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> namespaceLabels,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orderedHooks)
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean orderedHooks,
+        @Nullable RunSpec run)
         implements WithComponentSpec {
     public ComponentSpec {
         namespaceLabels = namespaceLabels == null

@@ -90,7 +90,7 @@ public record Fact(
         return new FactBuilder()
                 .from(this)
                 .value(valueAtTime)
-                .course(new ValueTrend(course.until(), exact, exact, null, course.outlook(), later))
+                .course(new ValueTrend(course.until(), exact, exact, null, course.outlook(), later, course.later()))
                 .build();
     }
 
@@ -135,5 +135,21 @@ public record Fact(
     /** Returns a value that is derived from published figures about {@code basis}. */
     public static Fact estimate(Metric metric, double value, String basis) {
         return new Fact(value, metric.unit(), FactState.Fresh, ESTIMATE, null, null, null, null, null, basis);
+    }
+
+    /** Returns the value that a calendar or a forecast expects at a time; NaN = there is no value. */
+    public double expectedAt(Instant time) {
+        return value == null ? Double.NaN : course == null ? value : course.valueAt(time, value);
+    }
+
+    /** Returns this fact with a value that is not expected to change. */
+    public Fact constant(double level) {
+        ValueTrend.Range exact = ValueTrend.Range.of(level);
+        return withValue(level)
+                .withCourse(
+                        course == null
+                                ? null
+                                : new ValueTrend(
+                                        course.until(), exact, exact, null, ValueTrend.Outlook.None, List.of(), null));
     }
 }

@@ -2,8 +2,11 @@ package io.qonnect.kb.cluster;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param unconfirmed an outlier that counts only once a second measurement confirms it; null = none
  * @param outlook where the future values come from
  * @param steps the future values, in order; the last value is assumed to continue
+ * @param later what is expected after the steps, for Jobs with a distant deadline; null = nothing
  */
 public record ValueTrend(
         Instant until,
@@ -23,7 +27,8 @@ public record ValueTrend(
         Range lately,
         @Nullable Double unconfirmed,
         Outlook outlook,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Step> steps) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Step> steps,
+        @Nullable Hours later) {
 
     /** The origins of future values. */
     public enum Outlook {
@@ -55,12 +60,30 @@ public record ValueTrend(
     /** A value that applies from the given time on. */
     public record Step(Instant from, double value) {}
 
+    /** The means of consecutive hours. */
+    public record Hours(Instant from, List<Double> values) {
+        public Hours {
+            values = List.copyOf(values);
+            if (values.isEmpty()) {
+                throw new IllegalArgumentException("the later hours of a trend have no value");
+            }
+        }
+
+        public Stream<Instant> starts() {
+            return IntStream.range(0, values.size()).mapToObj(hour -> from.plus(Duration.ofHours(hour)));
+        }
+    }
+
     public ValueTrend {
         steps = steps == null ? List.of() : List.copyOf(steps);
     }
 
     /** Returns the value that is expected at a time, given the present one. */
     public double valueAt(Instant time, double present) {
+        if (later != null && !time.isBefore(later.from)) {
+            return later.values.get((int) Math.min(
+                    later.values.size() - 1L, Duration.between(later.from, time).toHours()));
+        }
         double value = present;
         for (Step step : steps) {
             if (step.from().isAfter(time)) {
@@ -69,6 +92,12 @@ public record ValueTrend(
             value = step.value();
         }
         return value;
+    }
+
+    /** Returns the times at which the value is expected to change, in order. */
+    public Stream<Instant> changes() {
+        return Stream.concat(
+                steps.stream().map(Step::from), Stream.ofNullable(later).flatMap(Hours::starts));
     }
 
     ValueTrend times(double factor) {
@@ -81,6 +110,13 @@ public record ValueTrend(
                 lately.times(factor),
                 unconfirmed == null ? null : unconfirmed * factor,
                 outlook,
-                scaled);
+                scaled,
+                later == null
+                        ? null
+                        : new Hours(
+                                later.from(),
+                                later.values().stream()
+                                        .map(value -> value * factor)
+                                        .toList()));
     }
 }

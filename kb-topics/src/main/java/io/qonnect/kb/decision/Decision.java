@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.immutables.value.Value;
@@ -62,6 +63,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollout how far the wish has reached the spread components; null = the application has none
  * @param data for each component whose data moves with it, its stay and its move
  * @param hooks the hooks outside the sites; null = the application has no ordered hooks
+ * @param runs the newest run of each component with a deadline
  */
 @Value.Builder
 @RecordStyle
@@ -94,7 +96,8 @@ public record Decision(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Outage> outages,
         @Nullable Rollout rollout,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, DataStatus> data,
-        @Nullable HookRun hooks) {
+        @Nullable HookRun hooks,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, JobRun> runs) {
     /** Kinds of decision records. */
     public enum Kind {
         /**
@@ -176,6 +179,7 @@ public record Decision(
         moves = moves == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(moves));
         trials = trials == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(trials));
         data = data == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(data));
+        runs = runs == null || runs.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(runs));
         outages = outages == null ? List.of() : List.copyOf(outages);
         failures = failures == null ? Map.of() : sorted(failures);
         failureCauses = failureCauses == null ? Map.of() : sorted(failureCauses);
@@ -237,7 +241,8 @@ public record Decision(
                 .traffic(List.of())
                 .undeclared(List.of())
                 .outages(List.of())
-                .data(Map.of());
+                .data(Map.of())
+                .runs(Map.of());
     }
 
     /**
@@ -394,8 +399,11 @@ public record Decision(
                 .orElse(null);
     }
 
-    /** Returns what the pods that serve a component request, if an autoscaler has changed their number; null = none has. */
+    /** Returns what the pods that serve a component request, if an autoscaler has changed their number or their Jobs have completed; else null. */
     public @Nullable Resources scaled(String component) {
+        if (choicesOf(component).stream().anyMatch(choice -> choice.done() != null)) {
+            return Resources.ZERO;
+        }
         return copiesOf(component).stream()
                 .filter(copy -> copy.state() == CopyState.Serving)
                 .findFirst()
@@ -417,5 +425,10 @@ public record Decision(
                 && ((copy != null && copy.data() != null)
                         || status.leftovers().stream()
                                 .anyMatch(left -> claims.cluster().equals(left.cluster())));
+    }
+
+    /** Returns the run of a component, if it waits for its start. */
+    public Optional<JobRun> waitingRun(String component) {
+        return Optional.ofNullable(runs.get(component)).filter(JobRun::waits);
     }
 }

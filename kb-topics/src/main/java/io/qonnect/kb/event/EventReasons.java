@@ -48,6 +48,7 @@ public final class EventReasons {
     public static final String SERVICE_LEVEL_MET = "ServiceLevelMet";
     public static final String WAVE_STARTED = "WaveStarted";
     public static final String ROLLOUT_STEERED = "RolloutSteered";
+    public static final String START_PLANNED = "StartPlanned";
     public static final String ROLLOUT_COMPLETED = "RolloutCompleted";
     public static final String ROLLOUT_HALTED = "RolloutHalted";
     public static final String ROLLED_BACK = "RolledBack";

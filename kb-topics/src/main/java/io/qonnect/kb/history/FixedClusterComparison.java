@@ -2,6 +2,7 @@ package io.qonnect.kb.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;

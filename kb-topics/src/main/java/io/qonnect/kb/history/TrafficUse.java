@@ -1,6 +1,7 @@
 package io.qonnect.kb.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.util.Map;
 import java.util.function.DoubleUnaryOperator;
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.data.TransferForecast;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.name.ComponentKey;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param traffic what is measured of its calls to other components
  * @param scaled what its pods request together, if an autoscaler has changed their number; null = as in its manifests
  * @param dataMove what a move of its data would take; null = it does not move with data for a gain, or is not measured yet
+ * @param run its newest run; null = it has no deadline
  */
 public record Placement(
         ComponentKey component,
@@ -42,7 +44,8 @@ public record Placement(
         @Nullable MoveCause moveCause,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MeasuredTraffic> traffic,
         @Nullable Resources scaled,
-        @Nullable TransferForecast dataMove) {
+        @Nullable TransferForecast dataMove,
+        @Nullable JobRun run) {
     public Placement {
         copies = copies == null ? List.of() : List.copyOf(copies);
         traffic = traffic == null ? List.of() : List.copyOf(traffic);

@@ -1,4 +1,4 @@
-/** Parsers for quantities with units. Money, power, time, carbon and bandwidth are never accepted without a unit. */
+/** Quantities and their parsers. Money, power, time, carbon and bandwidth are never accepted without a unit. */
 @NullMarked
 package io.qonnect.kb.quantity;
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param offers the only moves for a better score that may be made; null = the leader works them out from the
  *     candidates' scores
  * @param slotOffers for a spread component, the offers from each cluster that has one of its numbered slots
+ * @param forecast the values until the component's deadline; null = it has none, or no value is expected to change
  */
 public record ComponentScores(
         String component,
@@ -31,7 +32,8 @@ public record ComponentScores(
         Map<String, Integer> reasons,
         List<ClusterRejection> rejections,
         @Nullable MoveProposals offers,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MoveProposals> slotOffers) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MoveProposals> slotOffers,
+        @Nullable RunForecast forecast) {
 
     /** Creates scores without proposed moves to better-scoring clusters, so that the lead evaluates moves itself. */
     public static ComponentScores withoutOffers(
@@ -40,7 +42,7 @@ public record ComponentScores(
             int feasible,
             Map<String, Integer> reasons,
             List<ClusterRejection> rejections) {
-        return new ComponentScores(component, candidates, feasible, reasons, rejections, null, List.of());
+        return new ComponentScores(component, candidates, feasible, reasons, rejections, null, List.of(), null);
     }
 
     /** Returns the offers that count for a copy in a cluster; null = the leader works them out. */
@@ -53,12 +55,17 @@ public record ComponentScores(
 
     /** Returns a copy with the moves to better-scoring clusters that were found worthwhile. */
     public ComponentScores with(@Nullable MoveProposals evaluatedOffers) {
-        return new ComponentScores(component, candidates, feasible, reasons, rejections, evaluatedOffers, slotOffers);
+        return new ComponentScores(
+                component, candidates, feasible, reasons, rejections, evaluatedOffers, slotOffers, forecast);
     }
 
     /** Returns a copy with the offers for each numbered slot. */
     public ComponentScores withSlotOffers(List<MoveProposals> others) {
-        return new ComponentScores(component, candidates, feasible, reasons, rejections, offers, others);
+        return new ComponentScores(component, candidates, feasible, reasons, rejections, offers, others, forecast);
+    }
+
+    public ComponentScores withForecast(@Nullable RunForecast values) {
+        return new ComponentScores(component, candidates, feasible, reasons, rejections, offers, slotOffers, values);
     }
 
     public ComponentScores {
@@ -83,6 +90,13 @@ public record ComponentScores(
                             () -> left.add(candidate));
         }
         return new ComponentScores(
-                component, left, feasible - (candidates.size() - left.size()), counted, rejected, offers, slotOffers);
+                component,
+                left,
+                feasible - (candidates.size() - left.size()),
+                counted,
+                rejected,
+                offers,
+                slotOffers,
+                forecast);
     }
 }

@@ -1,5 +1,6 @@
 package io.qonnect.kb.score;
 
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,13 @@ public record MoveProposals(
      * A proposed target cluster, and by how many per cent it is better than the component's current cluster.
      *
      * @param price what the gain pays for, as a phrase; null = no data moves with the component
+     * @param from the time of the announced values that give the gain; null = the present values give it
      */
     public record Offer(
-            String cluster, double percent, @Nullable String price) {}
+            String cluster,
+            double percent,
+            @Nullable String price,
+            @Nullable Instant from) {}
 
     public MoveProposals {
         worthwhile = List.copyOf(worthwhile);

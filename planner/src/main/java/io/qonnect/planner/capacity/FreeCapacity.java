@@ -86,6 +86,20 @@ public final class FreeCapacity {
         return new FreeCapacity(packer.nodes(), classes);
     }
 
+    /** Returns the room after running pods have ended. Reports do not name their nodes, so each leaves the first node that may have it. */
+    public FreeCapacity plus(PodSet ended) {
+        List<NodeRoom> next = new ArrayList<>(nodes);
+        for (PodGroup group : admitted(ended)) {
+            long left = group.count();
+            for (int i = 0; i < next.size() && left > 0; i++) {
+                long leaving = Math.min(left, next.get(i).mayHave(group));
+                next.set(i, next.get(i).plus(group.request().times(leaving)));
+                left -= leaving;
+            }
+        }
+        return new FreeCapacity(next, classes);
+    }
+
     /** Whether a provider manages the nodes, and may add some although nothing is declared. */
     public boolean mayGrowUndeclared() {
         return nodes.stream().allMatch(NodeRoom::exists)

@@ -147,6 +147,17 @@ record NodeRoom(NodeReport node, Origin origin, ResourceList free, NodeAllocatio
         return Math.min(cpu, memory);
     }
 
+    /** Returns how many pods of a workload may be among those on the node. */
+    int mayHave(PodGroup group) {
+        return exists() && obstacleTo(group).isEmpty()
+                ? counted(group.request()).countIn(new ResourceList(node.allocatable(), pods.extended()).minus(free))
+                : 0;
+    }
+
+    NodeRoom plus(ResourceList request) {
+        return new NodeRoom(node, origin, free.plus(counted(request)), pods);
+    }
+
     NodeRoom minus(ResourceList request, int priority) {
         return new NodeRoom(node, origin, free.minus(counted(request)), pods.plus(priority, counted(request)));
     }

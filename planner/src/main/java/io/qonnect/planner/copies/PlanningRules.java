@@ -35,6 +35,8 @@ import io.qonnect.planner.copies.rules.jobs.CompletedJobRule;
 import io.qonnect.planner.copies.rules.jobs.CronJobRule;
 import io.qonnect.planner.copies.rules.jobs.ForcedDrainRule;
 import io.qonnect.planner.copies.rules.jobs.JobHashRule;
+import io.qonnect.planner.copies.rules.jobs.JobRunRule;
+import io.qonnect.planner.copies.rules.jobs.JobStartRule;
 import io.qonnect.planner.copies.rules.jobs.ManualSuspensionRule;
 import io.qonnect.planner.copies.rules.lifecycle.CopyStartRule;
 import io.qonnect.planner.copies.rules.lifecycle.CopyStateUpdateRule;
@@ -125,6 +127,8 @@ final class PlanningRules {
                     ApplicationTakeOverRule::apply,
                     RetainedClaimRule::apply),
 
+            // Begin the runs of Jobs with a deadline, and hold back those whose start has not come.
+            phase(When.SCORED, JobRunRule::apply, JobStartRule::apply),
             // Take the moves with data a step further. Only a commit changes the cluster of such a component.
             phase(When.SCORED, DataHomeRule::apply, EmptyHomeRule::apply, DataSizeRule::apply, ArrivalRule::apply),
             phase(When.ALWAYS, TransferStepRule::apply),
@@ -182,6 +186,7 @@ final class PlanningRules {
                     ClaimUseRule::apply,
                     VolumePinningRule::apply,
                     JobHashRule::apply,
+                    JobStartRule::recordStarts,
                     FenceRecordRule::apply,
                     ImageReuseRule::apply,
                     RunningPodsRule::apply));

@@ -27,6 +27,7 @@ import io.qonnect.planner.liveness.ClusterLivenessTracker;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
+import io.qonnect.planner.start.Booking;
 import io.qonnect.qos.filter.ClusterAttributes;
 import io.qonnect.qos.filter.RejectionCode;
 import java.time.Instant;
@@ -52,6 +53,7 @@ final class ClusterStore implements PlanningContext {
     private final ClusterLivenessTracker liveness;
     private final SiblingGate siblings;
     private final DataSenders dataSenders = new DataSenders();
+    private final BookedRuns bookedRuns = new BookedRuns();
     private final MoveLimiter moveLimiter;
     private final ClusterSilenceTracker silences = new ClusterSilenceTracker();
     private final CapacityLedger ledger;
@@ -119,6 +121,15 @@ final class ClusterStore implements PlanningContext {
 
     ClusterLivenessTracker liveness() {
         return liveness;
+    }
+
+    BookedRuns bookedRuns() {
+        return bookedRuns;
+    }
+
+    @Override
+    public Stream<Booking> bookingsOfOthers(AppKey application) {
+        return bookedRuns.ofOthers(application);
     }
 
     DataSenders dataSenders() {

@@ -49,7 +49,7 @@ public final class LeadView {
                 return Undecided;
             }
             return switch (progress.phase()) {
-                case Serving, Retiring, Draining, Deleting, Deleted -> AsWished;
+                case Serving, Retiring, Scheduled, Draining, Deleting, Deleted -> AsWished;
                 case Pending, Partial -> Pending;
                 case MovingData -> progress.stalled() ? NotServing : MovingData;
                 case Absent, Starting, Replacing, FailingOver -> NotServing;

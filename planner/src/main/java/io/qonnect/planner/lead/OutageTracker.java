@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.planner.copies.draft.DecisionContent;
 import java.time.Instant;
@@ -53,6 +54,9 @@ final class OutageTracker {
             List<Copy> own = copies.getOrDefault(component, List.of());
             // a site that is offline keeps running, so it has no outage
             if (!done.contains(component)
+                    && Optional.ofNullable(next.runs().get(component))
+                            .filter(run -> run.state() != JobRun.State.Started)
+                            .isEmpty()
                     && own.stream().noneMatch(copy -> copy.slot().isSite())) {
                 Optional<String> servedIn = clusterOf(own, CopyState.Serving);
                 List<Outage> outages = Stream.concat(

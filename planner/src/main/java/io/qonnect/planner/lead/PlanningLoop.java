@@ -95,6 +95,7 @@ final class PlanningLoop {
     void decide(AppState state, @Nullable Decision decision, InputArrival arrival) {
         ReservationUpdater.follow(clusters.ledger(), state, decision).forEach(applications::markWaitingDirty);
         clusters.dataSenders().follow(state.key, decision).forEach(applications::markWaitingDirty);
+        clusters.bookedRuns().follow(state, decision);
         applications.decide(state, decision, arrival);
         countIncoming(state);
     }

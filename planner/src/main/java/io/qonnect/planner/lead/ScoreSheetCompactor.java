@@ -65,6 +65,7 @@ final class ScoreSheetCompactor {
                 scores.reasons(),
                 scores.rejections(),
                 scores.offers(),
-                scores.slotOffers());
+                scores.slotOffers(),
+                scores.forecast());
     }
 }

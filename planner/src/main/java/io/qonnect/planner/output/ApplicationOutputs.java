@@ -92,6 +92,7 @@ final class ApplicationOutputs {
             decision.copies().forEach(copy -> keys.add(outputKey(copy.component(), "")));
             decision.choices().forEach(choice -> keys.add(outputKey(choice.component(), "")));
             decision.pending().forEach(pending -> keys.add(outputKey(pending.component(), "")));
+            decision.runs().keySet().forEach(component -> keys.add(outputKey(component, "")));
         }
         return keys;
     }

@@ -36,6 +36,7 @@ record RecordFingerprint(Stamp stamp, String hash) {
                 placement.moveCause(),
                 placement.traffic(),
                 placement.scaled(),
-                placement.dataMove())));
+                placement.dataMove(),
+                placement.run())));
     }
 }

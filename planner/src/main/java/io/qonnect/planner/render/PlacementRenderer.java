@@ -20,6 +20,7 @@ public final class PlacementRenderer {
         List<Copy> copies = decision.copiesOf(component);
         PendingComponent pending = decision.pending(component);
         boolean wanted = pending != null
+                || decision.runs().containsKey(component)
                 || decision.choice(component) != null
                 || copies.stream()
                         .anyMatch(copy -> copy.slot().isSite() && copy.state().runs());
@@ -43,7 +44,8 @@ public final class PlacementRenderer {
                         .filter(call -> call.component().equals(component))
                         .toList(),
                 decision.scaled(component),
-                dataMove);
+                dataMove,
+                decision.runs().get(component));
     }
 
     private static Placement.PlacedCopy placed(Copy copy, boolean spread) {

@@ -125,7 +125,7 @@ public final class ClusterSelector {
                 return chosen(
                         Kind.Offer,
                         candidate,
-                        comparison(candidate, present) + ", for " + RelativeGainCalculator.text(offer.percent())
+                        comparison(candidate, present) + ", for " + RelativeGainCalculator.text(offer)
                                 + (offer.price() == null ? "" : ", which pays for " + offer.price()),
                         offer);
             }

@@ -3,6 +3,7 @@ package io.qonnect.planner.status;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.Outage;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -40,6 +41,11 @@ public record ComponentHealth(HealthCause cause, @Nullable ReportedCopy copy) {
         }
         if (decision == null) {
             return new ComponentHealth(HealthCause.NotUpYet, null);
+        }
+        JobRun run = decision.runs().get(component);
+        if (run != null && run.state() != JobRun.State.Started) {
+            return new ComponentHealth(
+                    decision.pending(component) == null ? HealthCause.Scheduled : HealthCause.NeverRan, null);
         }
         SpreadProgress spread = progress.spread();
         if (spread != null && spread.answers()) {

@@ -50,6 +50,8 @@ public record ComponentProgress(
         Replacing,
         /** The component moves with its data, or waits for its turn to do so. It is stopped for a part of the move. */
         MovingData,
+        /** The component's Jobs wait for their planned start. */
+        Scheduled,
         /** A copy starts, and none serves. */
         Starting,
         /**
@@ -113,6 +115,8 @@ public record ComponentProgress(
             phase = copies.isEmpty() ? Phase.Deleted : Phase.Deleting;
         } else if (decision == null) {
             phase = Phase.Absent;
+        } else if (decided && decision.waitingRun(component).isPresent()) {
+            phase = Phase.Scheduled;
         } else if (spread != null) {
             phase = ofSpread(spread, decided ? decision.rollout() : null, component);
         } else if (decision.transfer(component) != null && !has(copies, CopyState.Stranded)) {

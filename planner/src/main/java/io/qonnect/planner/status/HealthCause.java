@@ -33,6 +33,8 @@ public enum HealthCause {
     Serves(HealthStatus.Up),
     /** The component has no pod, as its manifests or its autoscaler want it. */
     ScaledToZero(HealthStatus.Up),
+    /** The component's Jobs wait for their planned start. */
+    Scheduled(HealthStatus.Up),
     /** The component's Jobs have run to completion. */
     Completed(HealthStatus.Up),
     /** The component or its application was deleted, so nobody expects it to serve. */

@@ -38,14 +38,15 @@ class JudgedOfferTest {
         MoveProposals offers = new MoveProposals(
                 from,
                 Stream.of(clusters)
-                        .map(cluster -> new MoveProposals.Offer(cluster, 40, null))
+                        .map(cluster -> new MoveProposals.Offer(cluster, 40, null, null))
                         .toList(),
                 null);
         sheet(1, candidates, offers);
     }
 
     private void sheet(long generation, List<CandidateCluster> candidates, MoveProposals offers) {
-        ComponentScores scores = new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers, List.of());
+        ComponentScores scores =
+                new ComponentScores("front", candidates, 3, Map.of(), List.of(), offers, List.of(), null);
         lead.give(new LeadInput.SheetRead(TestRecords.sheet(
                 LeadFixture.APP, generation, ++profileOffset, RankingAlgorithm.Borda, false, List.of(scores))));
         lead.drain();
@@ -93,11 +94,13 @@ class JudgedOfferTest {
 
     static Stream<MoveProposals> proposals() {
         return Stream.of(
-                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40, null)), null),
+                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40, null, null)), null),
                 new MoveProposals(
                         "a",
-                        List.of(new MoveProposals.Offer("c", 60, null), new MoveProposals.Offer("b", 40, null)),
+                        List.of(
+                                new MoveProposals.Offer("c", 60, null, null),
+                                new MoveProposals.Offer("b", 40, null, null)),
                         null),
-                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40, "moving 1 GiB")), null));
+                new MoveProposals("a", List.of(new MoveProposals.Offer("b", 40, "moving 1 GiB", null)), null));
     }
 }

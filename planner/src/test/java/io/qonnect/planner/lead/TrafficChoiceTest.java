@@ -246,7 +246,8 @@ class TrafficChoiceTest {
                 low,
                 null,
                 ValueTrend.Outlook.Calendar,
-                List.of(new ValueTrend.Step(Instant.EPOCH.plusSeconds(seconds), 0.7)));
+                List.of(new ValueTrend.Step(Instant.EPOCH.plusSeconds(seconds), 0.7)),
+                null);
 
         shop.fact(
                 "a",
@@ -266,7 +267,7 @@ class TrafficChoiceTest {
         shop.publish(byCost(web("100 GB/h"), DB));
         ValueTrend.Range recent = new ValueTrend.Range(0.4, recentHigh);
         ValueTrend trend = new ValueTrend(
-                Instant.EPOCH.plus(Duration.ofDays(1)), recent, recent, null, ValueTrend.Outlook.None, List.of());
+                Instant.EPOCH.plus(Duration.ofDays(1)), recent, recent, null, ValueTrend.Outlook.None, List.of(), null);
 
         shop.fact(
                 "a",

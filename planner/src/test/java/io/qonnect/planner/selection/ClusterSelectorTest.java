@@ -97,7 +97,7 @@ class ClusterSelectorTest {
 
     @Test
     void aMoveCarriesItsProposalUnlessTheApplicationHasChanged() {
-        MoveProposals.Offer proposal = new MoveProposals.Offer("room", 31, null);
+        MoveProposals.Offer proposal = new MoveProposals.Offer("room", 31, null, null);
         ComponentScores scores = ComponentScores.withoutOffers(
                         "web", List.of(candidate("room", 0.9, 0), candidate("here", 0.1, 0)), 2, Map.of(), List.of())
                 .with(new MoveProposals("here", List.of(proposal), null));

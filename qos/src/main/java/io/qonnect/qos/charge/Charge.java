@@ -1,6 +1,6 @@
 package io.qonnect.qos.charge;
 
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.util.Set;
 
 /**

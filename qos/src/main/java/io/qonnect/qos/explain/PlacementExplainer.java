@@ -103,9 +103,8 @@ public final class PlacementExplainer {
                         .filter(offer -> offer.percent() > RelativeGainCalculator.percent(target, left) + ROUNDING)
                         .map(offer -> (target.terms().isEmpty()
                                         ? "it is better than " + left.cluster()
-                                        : "the values for the coming hour put " + chosen + " ahead of "
-                                                + left.cluster())
-                                + ", for " + RelativeGainCalculator.text(offer.percent()) + "."));
+                                        : "the announced values put " + chosen + " ahead of " + left.cluster())
+                                + ", for " + RelativeGainCalculator.text(offer) + "."));
     }
 
     /**

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Resources that the component does not request are ignored, even when they are overcommitted.
  *
  * <p>The totals say nothing about tainted nodes, declared pools and pods that may be preempted. Where those may help, the cluster passes,
- * and the lead judges by its nodes.
+ * and the lead judges by its nodes. The same holds for Jobs with a deadline, which may find room later.
  */
 final class CapacityFilter implements ClusterFilter {
     @Override
@@ -24,7 +24,8 @@ final class CapacityFilter implements ClusterFilter {
     }
 
     private static boolean mayHaveUncountedRoom(FilterInput c) {
-        return c.needs().namesClass()
+        return c.component().run() != null
+                || c.needs().namesClass()
                 || c.cluster().capacity().lowPriorityPods()
                 || c.needs().mayUseSpecialPool(c.cluster().pools());
     }

@@ -195,7 +195,8 @@ public final class ProfileChange {
                 ? Objects.equals(a, b)
                 : a.recent().equals(b.recent())
                         && a.lately().equals(b.lately())
-                        && a.steps().equals(b.steps());
+                        && a.steps().equals(b.steps())
+                        && Objects.equals(a.later(), b.later());
     }
 
     private static boolean same(@Nullable Fact a, @Nullable Fact b) {

@@ -2,9 +2,13 @@ package io.qonnect.qos.gain;
 
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.score.CandidateCluster;
+import io.qonnect.kb.score.MoveProposals;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.objective.AmountFormatter;
 import io.qonnect.qos.objective.ObjectiveCalculators;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
 /**
@@ -39,6 +43,16 @@ public final class RelativeGainCalculator {
             }
         }
         return 100 * sum;
+    }
+
+    /** Formats the gain of an offer, with its time if the present values do not give it. */
+    public static String text(MoveProposals.Offer offer) {
+        return text(offer.percent())
+                + (offer.from() == null
+                        ? ""
+                        : " from "
+                                + LocalTime.ofInstant(offer.from(), ZoneOffset.UTC)
+                                        .truncatedTo(ChronoUnit.MINUTES) + " UTC");
     }
 
     /** Formats a gain, such as {@code a gain of 6.4 %}, or {@code no gain} when it is not positive. */

@@ -24,11 +24,11 @@ final class CompositeValueBuilder {
     private final Map<String, Double> parts = new TreeMap<>();
     private final Map<String, Fact> inputs = new LinkedHashMap<>();
     private final TreeSet<String> sources = new TreeSet<>();
-    private final List<Instant> changes = new ArrayList<>();
+    private final List<ValueTrend> trends = new ArrayList<>();
     private FactState state = FactState.Fresh;
     private @Nullable Instant oldest;
     private ChargeFormula.@Nullable OwnLoad ownLoad;
-    private boolean live;
+
     private boolean comparable = true;
 
     /** Returns the value of a charge. The value lists its parts unless it is a share of one metric. */
@@ -64,8 +64,7 @@ final class CompositeValueBuilder {
         }
         ValueTrend trend = fact.course();
         if (trend != null) {
-            live = true;
-            trend.steps().forEach(step -> changes.add(step.from()));
+            trends.add(trend);
         }
         return this;
     }
@@ -100,7 +99,9 @@ final class CompositeValueBuilder {
                 oldest,
                 withParts ? parts : Map.of(),
                 known ? negligible : 0,
-                known && live && comparable ? new RawObjectiveValue.LiveInputs(formula, changes, ownLoad) : null,
+                known && !trends.isEmpty() && comparable
+                        ? new RawObjectiveValue.LiveInputs(formula, trends, ownLoad)
+                        : null,
                 ValueNotesFactory.of(inputs, known));
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.qos.objective;
 
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
+import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.score.ValueNotes;
 import io.qonnect.qos.charge.ChargeFormula;
 import io.qonnect.qos.charge.Formula;
@@ -45,10 +46,18 @@ public record RawObjectiveValue(
      * prices.
      *
      * @param formula computes the value from its input metrics
-     * @param changes the future times at which an input is expected to change
+     * @param trends the trends of those inputs that have one
      * @param ownLoad the input that may contain the load of the component; null = none
      */
-    public record LiveInputs(Formula formula, List<Instant> changes, ChargeFormula.@Nullable OwnLoad ownLoad) {}
+    public record LiveInputs(Formula formula, List<ValueTrend> trends, ChargeFormula.@Nullable OwnLoad ownLoad) {
+        /** Returns the times within the look-ahead of moves at which an input is expected to change. */
+        public List<Instant> changes() {
+            return trends.stream()
+                    .flatMap(trend -> trend.steps().stream())
+                    .map(ValueTrend.Step::from)
+                    .toList();
+        }
+    }
 
     public RawObjectiveValue {
         parts = Collections.unmodifiableMap(new TreeMap<>(parts));
@@ -74,6 +83,11 @@ public record RawObjectiveValue(
      */
     public double comparable() {
         return value != null && (state == FactState.Fresh || live != null) ? value : Double.NaN;
+    }
+
+    /** Returns the value that calendars and forecasts expect at a time. */
+    public double expectedAt(Instant time) {
+        return live == null ? comparable() : live.formula().apply(fact -> fact.expectedAt(time));
     }
 
     /** Whether the value is known, but its unit or currency differs from that of the other clusters. */

@@ -8,6 +8,7 @@ import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.ValueTrend;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -135,17 +136,22 @@ public final class PoolMix {
         if (trends.isEmpty()) {
             return null;
         }
+        Function<Instant, Double> meanAt = time -> mean.applyAsDouble(
+                fact -> fact.course() == null ? valueOf(fact) : fact.course().valueAt(time, valueOf(fact)));
         List<ValueTrend.Step> steps = trends.stream()
                 .flatMap(trend -> trend.steps().stream())
                 .map(ValueTrend.Step::from)
                 .distinct()
                 .sorted()
-                .map(time -> new ValueTrend.Step(
-                        time,
-                        mean.applyAsDouble(fact -> fact.course() == null
-                                ? valueOf(fact)
-                                : fact.course().valueAt(time, valueOf(fact)))))
+                .map(time -> new ValueTrend.Step(time, meanAt.apply(time)))
                 .toList();
+        ValueTrend.Hours later = trends.stream()
+                .map(ValueTrend::later)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparing(ValueTrend.Hours::from))
+                .map(hours -> new ValueTrend.Hours(
+                        hours.from(), hours.starts().map(meanAt).toList()))
+                .orElse(null);
         Function<Function<ValueTrend, ValueTrend.Range>, ValueTrend.Range> range = part -> new ValueTrend.Range(
                 mean.applyAsDouble(fact -> fact.course() == null
                         ? valueOf(fact)
@@ -159,7 +165,8 @@ public final class PoolMix {
                 range.apply(ValueTrend::lately),
                 null,
                 Collections.max(trends.stream().map(ValueTrend::outlook).toList()),
-                steps);
+                steps,
+                later);
     }
 
     /** Returns the mean as the first amount plus the mean difference from it, so that equal amounts give exactly that amount. */

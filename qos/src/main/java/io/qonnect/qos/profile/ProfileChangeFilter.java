@@ -126,7 +126,7 @@ public final class ProfileChangeFilter {
         }
         boolean steps = now.outlook() == ValueTrend.Outlook.PastWeek
                 ? !times(before).equals(times(now))
-                : !before.steps().equals(now.steps());
+                : !before.steps().equals(now.steps()) || !Objects.equals(before.later(), now.later());
         return steps
                 || (before.unconfirmed() == null) != (now.unconfirmed() == null)
                 || exceedsBand(metric, before.recent(), now.recent())
@@ -134,7 +134,7 @@ public final class ProfileChangeFilter {
     }
 
     private static List<Instant> times(ValueTrend trend) {
-        return trend.steps().stream().map(ValueTrend.Step::from).toList();
+        return trend.changes().toList();
     }
 
     private boolean exceedsBand(String metric, ValueTrend.Range before, ValueTrend.Range now) {

@@ -1,9 +1,8 @@
 package io.qonnect.qos.reading;
 
+import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.cluster.ValueTrend.Step;
 import io.qonnect.kb.reading.Reading.Interval;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the hourly values of the last days, and derives a forecast from them. The forecast is the average for each
@@ -63,12 +64,29 @@ final class HourlyForecaster {
         double difference = present - averageAt(hour);
         List<Step> steps = new ArrayList<>();
         for (int ahead = 1; ahead < horizon.toHours() && !Double.isNaN(difference); ahead++) {
-            double value = averageAt(hour + ahead) + difference * Math.pow(HOURLY_DECAY, ahead);
+            double value = expected(hour, ahead, difference);
             if (!Double.isNaN(value)) {
-                steps.add(new Step(start(hour + ahead), new BigDecimal(value, new MathContext(4)).doubleValue()));
+                steps.add(new Step(start(hour + ahead), CalendarAverager.rounded(value)));
             }
         }
         return steps;
+    }
+
+    /** Returns the forecast for the day that follows the horizon; null = earlier days lack those hours. Further days would only repeat it. */
+    ValueTrend.@Nullable Hours dayAfter(Instant now, double present, Duration horizon) {
+        long hour = hour(now);
+        double difference = present - averageAt(hour);
+        int first = (int) horizon.toHours();
+        List<Double> values = IntStream.range(first, first + 24)
+                .mapToDouble(ahead -> expected(hour, ahead, difference))
+                .takeWhile(Double::isFinite)
+                .mapToObj(CalendarAverager::rounded)
+                .toList();
+        return values.isEmpty() ? null : new ValueTrend.Hours(start(hour + first), values);
+    }
+
+    private double expected(long hour, int ahead, double difference) {
+        return averageAt(hour + ahead) + difference * Math.pow(HOURLY_DECAY, ahead);
     }
 
     private double averageAt(long hour) {

@@ -216,7 +216,7 @@ public final class ReadingSeries {
         Range recentRange =
                 byMeasurement ? measurements.recentRange(now.isBefore(present.until()) ? now : present.from()) : exact;
         if (!now.isBefore(present.until())) {
-            ValueTrend over = new ValueTrend(present.until(), recent, recentRange, null, Outlook.None, List.of());
+            ValueTrend over = new ValueTrend(present.until(), recent, recentRange, null, Outlook.None, List.of(), null);
             return new Fact(
                     present.value(),
                     unit,
@@ -233,10 +233,13 @@ public final class ReadingSeries {
                 .limit(MAX_STEPS)
                 .map(interval -> new Step(interval.from(), interval.value()))
                 .toList();
+        ValueTrend.Hours later = CalendarAverager.after(
+                calendar, steps.isEmpty() ? now : steps.get(steps.size() - 1).from(), now);
         Outlook outlook = steps.isEmpty() && byMeasurement ? Outlook.None : Outlook.Calendar;
         if (steps.isEmpty() && present.until().isBefore(now.plus(HORIZON))) {
             steps = forecaster.forecast(now, present.value(), HORIZON);
             outlook = steps.isEmpty() ? outlook : Outlook.PastWeek;
+            later = later == null ? forecaster.dayAfter(now, present.value(), HORIZON) : later;
         }
         Interval pendingInterval = measurements.unconfirmed();
         Instant until = calendar.isEmpty()
@@ -256,7 +259,8 @@ public final class ReadingSeries {
                         recentRange,
                         pendingInterval == null ? null : pendingInterval.value(),
                         outlook,
-                        steps),
+                        steps,
+                        later),
                 null,
                 kind,
                 null);

@@ -6,6 +6,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.MoveProposals;
+import io.qonnect.kb.score.RunForecast;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.score.ScoreTerm;
 import io.qonnect.qos.charge.Demand;
@@ -82,6 +83,7 @@ final class ScoredApplication {
                         .movedTo(c.movedTo())
                         .spread(c.spread())
                         .data(c.data())
+                        .run(c.run())
                         .build())
                 .toList();
         ApplicationSpec bare = new ApplicationSpec(
@@ -141,7 +143,15 @@ final class ScoredApplication {
     boolean mayChangeChoice(ScoreSheet sheet) {
         return lastSheet == null
                 || !choices(sheet).equals(choices(lastSheet))
-                || !Objects.equals(sheet.costs(), lastSheet.costs());
+                || !Objects.equals(sheet.costs(), lastSheet.costs())
+                || !forecasts(sheet).equals(forecasts(lastSheet));
+    }
+
+    private static List<RunForecast> forecasts(ScoreSheet sheet) {
+        return sheet.components().stream()
+                .map(ComponentScores::forecast)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private static List<RankingSummary> choices(ScoreSheet sheet) {
@@ -193,7 +203,8 @@ final class ScoredApplication {
                 scores.reasons(),
                 scores.rejections(),
                 scores.offers(),
-                scores.slotOffers());
+                scores.slotOffers(),
+                scores.forecast());
     }
 
     private static CandidateCluster bare(CandidateCluster candidate) {

@@ -1,7 +1,6 @@
 package io.qonnect.qos.sheet;
 
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.qos.objective.RawObjectiveValue;
 import io.qonnect.qos.reading.ReadingSeries;
 import io.qonnect.qos.sheet.ScoredCluster.ObjectiveScore;
@@ -170,7 +169,7 @@ final class MoveSavingsEstimator {
             RawObjectiveValue raw = clusters.get(c).parts().get(objective).raw();
             for (int period = 0; period < forecast; period++) {
                 // a cluster without a value is assumed to have the same value as the current cluster
-                values[period][c] = valueAt(Double.isNaN(raw.comparable()) ? own.raw() : raw, starts.get(period));
+                values[period][c] = (Double.isNaN(raw.comparable()) ? own.raw() : raw).expectedAt(starts.get(period));
                 if (forecast < starts.size()) {
                     values[forecast][c] += values[period][c] * hoursOf(period) / hours(ReadingSeries.HORIZON);
                 }
@@ -202,17 +201,6 @@ final class MoveSavingsEstimator {
                         * (hours(charge.twice()) * consumed + hours(charge.pause()) * Math.abs(values[period][c]));
             }
         }
-    }
-
-    private static double valueAt(RawObjectiveValue raw, Instant time) {
-        RawObjectiveValue.LiveInputs live = raw.live();
-        return live == null
-                ? raw.comparable()
-                : live.formula().apply(fact -> {
-                    double value = Objects.requireNonNull(fact.value());
-                    ValueTrend trend = fact.course();
-                    return trend == null ? value : trend.valueAt(time, value);
-                });
     }
 
     private static double hours(Duration duration) {

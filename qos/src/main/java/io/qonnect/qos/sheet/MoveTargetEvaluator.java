@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -152,11 +153,21 @@ final class MoveTargetEvaluator {
         MinimumGain minimum = MinimumGain.of(request.spec());
         Map<String, Double> gains = new HashMap<>();
         better.forEach(cluster -> gains.put(cluster.cluster(), gain(cluster, null)));
+        Predicate<Double> suffices = gain -> gain > 0 && minimum.isReachedBy(gain);
+        gains.values().removeIf(suffices.negate());
+        Map<String, Instant> gainsFrom = new HashMap<>();
         for (ScoredCluster alternative : alternatives) {
-            upcomingChanges(alternative)
-                    .forEach(time -> gains.merge(alternative.cluster(), gain(alternative, time), Math::max));
+            if (!gains.containsKey(alternative.cluster())) {
+                upcomingChanges(alternative)
+                        .sorted()
+                        .filter(time -> suffices.test(gain(alternative, time)))
+                        .findFirst()
+                        .ifPresent(time -> {
+                            gains.put(alternative.cluster(), gain(alternative, time));
+                            gainsFrom.put(alternative.cluster(), time);
+                        });
+            }
         }
-        gains.values().removeIf(gain -> !minimum.isReachedBy(gain) || gain <= 0);
         List<ScoredCluster> gaining = alternatives.stream()
                 .filter(cluster -> gains.containsKey(cluster.cluster()))
                 .toList();
@@ -178,7 +189,8 @@ final class MoveTargetEvaluator {
                 .map(cluster -> new Offer(
                         cluster.cluster(),
                         Math.rint(gains.getOrDefault(cluster.cluster(), 0.0) * 10) / 10,
-                        dataPrice == null ? null : dataPrice.describe(cluster.cluster())))
+                        dataPrice == null ? null : dataPrice.describe(cluster.cluster()),
+                        gainsFrom.get(cluster.cluster())))
                 .toList();
         return new MoveProposals(
                 present.cluster(),

@@ -42,10 +42,13 @@ public record ScoreRequest(
      * request at 14:00 uses the price announced for 14:00, even if the {@link ClusterProfile} was written earlier.
      */
     ScoreRequest withCurrentCalendarValues() {
-        List<ClusterProfile> now =
-                profiles.stream().map(profile -> profile.at(timing.now())).toList();
+        return withProfiles(
+                profiles.stream().map(profile -> profile.at(timing.now())).toList());
+    }
+
+    public ScoreRequest withProfiles(List<ClusterProfile> others) {
         return new ScoreRequest(
-                application, generation, spec, now, profileOffset, present, full, timing, demands, slots);
+                application, generation, spec, others, profileOffset, present, full, timing, demands, slots);
     }
 
     /** Returns the demand by which clusters are compared for a component. A sleeping component is compared as it would wake. */

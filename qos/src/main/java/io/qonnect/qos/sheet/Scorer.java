@@ -65,7 +65,8 @@ public final class Scorer {
                 MoveTargetEvaluator.offers(request, component, ranked),
                 SpreadScorer.appliesTo(request, component) && !component.runsAtAllSites()
                         ? new SpreadScorer(request, component, ranked).offers()
-                        : List.of());
+                        : List.of(),
+                null);
     }
 
     private static List<ScoredCluster> ranked(
@@ -99,6 +100,6 @@ public final class Scorer {
                 .with(MoveTargetEvaluator.offers(request, component, ranked))
                 .withSlotOffers(slotOffers);
         costs.add(component, selection, ranked, scores);
-        return scores;
+        return scores.withForecast(RunForecastBuilder.build(request, component, ranked, scores));
     }
 }

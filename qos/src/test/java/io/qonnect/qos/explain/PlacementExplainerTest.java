@@ -220,13 +220,13 @@ class PlacementExplainerTest {
     @Test
     void saysThatAMoveIsForAnnouncedValues() {
         ComponentScores now = reviews(Objective.energy);
-        MoveProposals.Offer ahead = new MoveProposals.Offer("fog-cost", 31, null);
-        MoveProposals.Offer present = new MoveProposals.Offer("fog-energy", 6.4, null);
+        MoveProposals.Offer ahead = new MoveProposals.Offer("fog-cost", 31, null, null);
+        MoveProposals.Offer present = new MoveProposals.Offer("fog-energy", 6.4, null, null);
 
         assertThat(PlacementExplainer.ofMove(now, "fog-cost", "fog-energy", ahead, open -> true)
                         .get(0))
                 .isEqualTo(
-                        "reviews -> fog-cost: the values for the coming hour put fog-cost ahead of fog-energy, for a gain of 31.0 %.");
+                        "reviews -> fog-cost: the announced values put fog-cost ahead of fog-energy, for a gain of 31.0 %.");
         assertThat(PlacementExplainer.ofMove(now, "fog-energy", "fog-cost", present, open -> true)
                         .get(0))
                 .contains("energy decides");

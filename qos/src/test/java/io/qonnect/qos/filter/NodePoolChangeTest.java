@@ -36,7 +36,7 @@ class NodePoolChangeTest {
     private static NodePool pool(String name, int gpus, double price) {
         ValueTrend.Range range = ValueTrend.Range.of(price);
         Fact fact = Fact.builder(price, "EUR/h", FactState.Fresh, "bill")
-                .course(new ValueTrend(Instant.MAX, range, range, null, ValueTrend.Outlook.None, List.of()))
+                .course(new ValueTrend(Instant.MAX, range, range, null, ValueTrend.Outlook.None, List.of(), null))
                 .build();
         return new NodePool(
                 name,

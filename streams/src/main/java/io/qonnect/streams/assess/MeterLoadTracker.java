@@ -97,7 +97,7 @@ final class MeterLoadTracker {
                 .unit(metric.unit())
                 .problem(null)
                 .hidden(null)
-                .course(new ValueTrend(trend.until(), range, range, null, ValueTrend.Outlook.None, List.of()))
+                .course(new ValueTrend(trend.until(), range, range, null, ValueTrend.Outlook.None, List.of(), null))
                 .build();
     }
 

@@ -8,7 +8,7 @@ import io.qonnect.kb.application.RankingAlgorithm;
 import io.qonnect.kb.application.UnknownValuePolicy;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.qos.charge.Charge;
 import io.qonnect.qos.charge.ChargeCalculator;
 import io.qonnect.qos.charge.Demand;

@@ -1,12 +1,15 @@
 package io.qonnect.streams.history;
 
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param chosen where the component would be without forced moves: the first cluster, or that of its last move for gain; null = the cause of its last move is not known
  * @param movingFor the cause of the move that is under way; null = none is, or the cause is not known
  * @param traffic what is measured of the component's calls
+ * @param atOnce what its Jobs would have used per hour without waiting; null = they did not wait
  */
 record ComponentLocations(
         String first,
@@ -26,7 +30,8 @@ record ComponentLocations(
         @Nullable Instant movingSince,
         @Nullable String chosen,
         @Nullable MoveCause movingFor,
-        List<MeasuredTraffic> traffic) {
+        List<MeasuredTraffic> traffic,
+        @Nullable EstimatedConsumption atOnce) {
 
     ComponentLocations {
         chosen = chosen == null && home.equals(first) ? first : chosen;
@@ -34,7 +39,7 @@ record ComponentLocations(
     }
 
     static ComponentLocations placedIn(String cluster) {
-        return new ComponentLocations(cluster, cluster, null, cluster, null, List.of());
+        return new ComponentLocations(cluster, cluster, null, cluster, null, List.of(), null);
     }
 
     /**
@@ -57,7 +62,12 @@ record ComponentLocations(
                 moving ? Objects.requireNonNullElse(movingSince, at) : null,
                 stays ? chosen : chosenAfter(cause, next),
                 moving ? cause : null,
-                placement == null ? traffic : placement.traffic());
+                placement == null ? traffic : placement.traffic(),
+                placement == null
+                        ? atOnce
+                        : Optional.ofNullable(placement.run())
+                                .map(JobRun::perHourAtOnce)
+                                .orElse(null));
     }
 
     /**

@@ -1,7 +1,7 @@
 package io.qonnect.streams.history;
 
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.qos.charge.Charge;
 import io.qonnect.qos.traffic.TrafficCharge;
 import io.qonnect.qos.traffic.TrafficVolume;

@@ -84,7 +84,8 @@ final class LocationUpdate {
         List<SlotTrack> tracks = SlotTrack.of(spec, copies, stored);
         for (SlotTrack track : tracks) {
             if (track.copies().isEmpty()) {
-                store(track.slot(), track.before());
+                // each run of Jobs has its own first cluster
+                store(track.slot(), spec.run() == null ? track.before() : null);
                 continue;
             }
             ComponentLocations where = follow(track, own, tracks.size() > 1);
@@ -145,7 +146,7 @@ final class LocationUpdate {
                 Demand demand = score.demand(application, copy);
                 String site = copy.cluster();
                 if (!demand.isAsleep()) {
-                    ComponentLocations where = new ComponentLocations(site, site, null, site, null, traffic);
+                    ComponentLocations where = new ComponentLocations(site, site, null, site, null, traffic, null);
                     running.add(RunningComponent.ofSlot(
                             RunningComponent.Kind.Site, spec, qos, demand, where, Set.of(site)));
                 }

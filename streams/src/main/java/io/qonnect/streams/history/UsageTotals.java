@@ -1,11 +1,11 @@
 package io.qonnect.streams.history;
 
 import io.qonnect.kb.decision.MoveCause;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.history.TrafficUse;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.qos.charge.Charge;
 import io.qonnect.qos.traffic.TrafficCharge;
 import java.math.BigDecimal;
@@ -77,7 +77,11 @@ final class UsageTotals {
         }
 
         used = used.plus(all.times(hours));
-        baseline = baseline.plus(stayed.times(hours));
+        EstimatedConsumption atOnce = where.atOnce() == null ? stayed : comparable(where.atOnce(), stayed, stayed);
+        if (where.atOnce() != null) {
+            save(SavingPart.waiting, atOnce.minus(stayed), hours);
+        }
+        baseline = baseline.plus(atOnce.times(hours));
         if (component.isSpread()) {
             notes.noteSpread();
         } else {

@@ -60,6 +60,8 @@ final class EarlierExportCheck {
     private static final Map<String, Predicate<ApplicationSpec>> FIELDS_OF_REVISION_2 = new TreeMap<>(Map.of(
             "hooks",
             ApplicationSpec::ordersHooks,
+            "run",
+            spec -> !spec.runs().isEmpty(),
             "maxFailures",
             spec -> spec.rollout() != null && spec.rollout().maxFailures() != null,
             "waves by label",

@@ -10,11 +10,11 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.fixture.TestRecords;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import java.util.List;
@@ -65,6 +65,7 @@ class SpreadUsageTest extends UsageEstimatorFixture {
                 null,
                 cause,
                 List.of(),
+                null,
                 null,
                 null);
         score.onPlacement(placement);

@@ -17,7 +17,6 @@ import io.qonnect.kb.decision.MoveCause;
 import io.qonnect.kb.fixture.PaperTestbed;
 import io.qonnect.kb.fixture.SpecBuilder;
 import io.qonnect.kb.fixture.TestRecords;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.history.SavingPart;
@@ -26,6 +25,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.placement.Placement;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.record.UnreadableRecordException;
 import io.qonnect.streams.core.StreamEffect;
@@ -124,7 +124,7 @@ abstract class UsageEstimatorFixture {
                 .map(cluster -> TestRecords.placedCopy(cluster, CopyState.Serving, stamp, 1, 1, "test"))
                 .toList();
         Placement placement =
-                new Placement(component, stamp, 1, false, copies, null, now, null, cause, traffic, scaled, null);
+                new Placement(component, stamp, 1, false, copies, null, now, null, cause, traffic, scaled, null, null);
         score.onPlacement(placement);
         run(estimator.changed(component.application(), placement, now));
     }

@@ -188,7 +188,8 @@ final class SignalFixture {
                 null,
                 List.of(),
                 scaled,
-                dataMove)));
+                dataMove,
+                null)));
         tick();
     }
 

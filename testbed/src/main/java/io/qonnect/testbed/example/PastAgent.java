@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The agent of an {@link ExampleCluster} in simulated time. Its pods take some seconds to start and to stop. */
@@ -30,13 +31,16 @@ final class PastAgent {
     private final BiConsumer<String, Report> reports;
     private final Map<ComponentKey, Copy> running = new TreeMap<>();
     private final Map<ComponentKey, Task> tasks = new TreeMap<>();
+    private final Map<ComponentKey, Duration> runTimes;
+    private final Map<ComponentKey, Instant> runEnds = new TreeMap<>();
     private @Nullable Resources reportedLoad;
     private long sequence;
 
     private record Task(Copy copy, Instant done) {}
 
     /** Creates an agent that passes each report with its key to {@code reports}. */
-    PastAgent(ExampleCluster cluster, BiConsumer<String, Report> reports) {
+    PastAgent(ExampleCluster cluster, Map<ComponentKey, Duration> runTimes, BiConsumer<String, Report> reports) {
+        this.runTimes = runTimes;
         this.cluster = cluster;
         this.reports = reports;
     }
@@ -61,20 +65,40 @@ final class PastAgent {
             Task task = Objects.requireNonNull(tasks.get(component));
             if (!task.done().isAfter(now)) {
                 tasks.remove(component);
-                finish(component, task.copy());
+                finish(component, task.copy(), now);
             }
         }
+        new TreeMap<>(running).forEach((component, copy) -> {
+            if (hasCompleted(component, now)) {
+                finish(component, copy, now);
+            }
+        });
         reportNodes();
         reports.accept(Report.HEARTBEAT_KEY, Report.of(INCARNATION, ++sequence, HEARTBEAT));
     }
 
-    private void finish(ComponentKey component, Copy copy) {
+    /** Returns when the Jobs that run will end. */
+    Stream<Instant> runEnds() {
+        return running.keySet().stream().map(runEnds::get).filter(Objects::nonNull);
+    }
+
+    private boolean hasCompleted(ComponentKey component, Instant now) {
+        return !runEnds.getOrDefault(component, Instant.MAX).isAfter(now);
+    }
+
+    private void finish(ComponentKey component, Copy copy, Instant now) {
         boolean runs = copy.state().runs();
-        running.compute(component, (same, before) -> runs ? copy : null);
-        int pods = runs ? (int) copy.request().pods() : 0;
+        Duration takes = runTimes.get(component);
+        runEnds.compute(
+                component,
+                (same, end) -> runs && takes != null ? Objects.requireNonNullElse(end, now.plus(takes)) : null);
+        boolean completed = hasCompleted(component, now);
+        running.compute(component, (same, before) -> runs && !completed ? copy : null);
+        int pods = runs && !completed ? (int) copy.request().pods() : 0;
         ComponentReport report = ComponentReport.builder(
                         component, copy.stamp(), copy.generation(), runs ? CopyCondition.Available : CopyCondition.Gone)
                 .podsScheduled(runs)
+                .completed(completed)
                 .readyReplicas(pods)
                 .wantedReplicas(pods)
                 .build();

@@ -21,7 +21,7 @@ public record PastWeek(
         Map<String, byte[]> intakeState,
         Map<String, byte[]> assessState,
         Map<String, byte[]> scoreState) {
-    private static final Duration LENGTH = Duration.ofDays(7);
+    static final Duration LENGTH = Duration.ofDays(7);
 
     /** The period of the history's totals. A live Score goes on counting from the end of the last one. */
     private static final long PERIOD_SECONDS = 300;

@@ -2,11 +2,13 @@ package io.qonnect.testbed.example;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.admission.application.ApplicationReader;
+import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.EventReasons;
 import io.qonnect.kb.history.HistoryRecord;
@@ -20,9 +22,11 @@ import io.qonnect.testbed.simulation.controlplane.ModelledControlPlane;
 import io.qonnect.testbed.simulation.controlplane.StoredState;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +60,9 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
     /** The past lead's epoch. It is below every revision of etcd, so a live lead can follow. */
     private static final long EPOCH = 1;
 
+    /** The time of day in UTC at which applications with a deadline are published. */
+    private static final Duration JOBS_PUBLISHED = Duration.ofHours(16);
+
     private final ExampleWorld world;
     private final Instant end;
     private final Instant powerCut;
@@ -69,11 +76,17 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
     private final Set<ComponentKey> moving = new HashSet<>();
 
     private Instant forecastDue = Instant.MIN;
+    private final Map<ComponentKey, Instant> plannedStarts = new HashMap<>();
+    private Instant jobsDue;
+    private final Map<ComponentKey, Duration> runTimes = new HashMap<>();
 
     PastWeekSimulator(ExampleWorld world, Instant start, Instant end) {
         this.world = world;
         this.end = end;
-        powerCut = end.minus(Duration.ofHours(world.outage().hoursAgo())).plusSeconds(200);
+        jobsDue = start.minus(JOBS_PUBLISHED).truncatedTo(ChronoUnit.DAYS).plus(JOBS_PUBLISHED.plusDays(1));
+        powerCut = start.plus(PastWeek.LENGTH)
+                .minus(Duration.ofHours(world.outage().hoursAgo()))
+                .plusSeconds(200);
         powerBack = powerCut.plus(Duration.ofMinutes(world.outage().minutes()));
         plane = ModelledControlPlane.withDefaultTimeouts(start, state, this);
     }
@@ -82,8 +95,12 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
         Instant start = plane.now();
         world.clusters().forEach(this::join);
         plane.elect(EPOCH);
+        ExampleReadings.forFirstPlacement(world, start).forEach(reading -> plane.reading(start, reading));
+        forecastDue = start.plus(WATCHED);
         work();
-        world.applications().forEach(this::publish);
+        world.applications().stream()
+                .filter(application -> !hasDeadline(application))
+                .forEach(this::publish);
         work();
         for (Instant next = nextStep();
                 plane.now().isBefore(end) || !moving.isEmpty() || nextDone().isPresent();
@@ -101,15 +118,24 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
     private void join(ExampleCluster cluster) {
         plane.register(cluster.registration());
         log.append(Topics.CLUSTERS, cluster.name(), cluster.registration(), plane.now());
-        agents.put(cluster.name(), new PastAgent(cluster, (key, report) -> {
+        agents.put(cluster.name(), new PastAgent(cluster, runTimes, (key, report) -> {
             plane.report(cluster.name(), key, report);
             log.replace(Topics.reports(cluster.name()), key, report, plane.now());
         }));
     }
 
+    private static boolean hasDeadline(JsonNode application) {
+        return application.findValue("finishBy") != null;
+    }
+
     private void publish(JsonNode application) {
         byte[] document = Json.bytes(application);
-        AppKey key = ApplicationReader.read(document).orElseThrow().key();
+        Application read = ApplicationReader.read(document).orElseThrow();
+        AppKey key = read.key();
+        read.spec()
+                .components()
+                .forEach(component -> Optional.ofNullable(component.run())
+                        .ifPresent(run -> runTimes.put(key.component(component.name()), run.takes())));
         plane.publish(key, document, log.append(Topics.SPECS, key.toString(), document, plane.now()));
     }
 
@@ -121,6 +147,12 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
         }
         poweredAgents().forEach(agent -> agent.work(now));
         plane.settle();
+        if (!now.isBefore(jobsDue)) {
+            world.applications().stream().filter(PastWeekSimulator::hasDeadline).forEach(this::publish);
+            // a last run is published at the end, so that the example begins with Jobs that wait
+            jobsDue = now.isBefore(end) ? Collections.min(List.of(jobsDue.plus(Duration.ofDays(1)), end)) : Instant.MAX;
+            plane.settle();
+        }
     }
 
     private Stream<PastAgent> poweredAgents() {
@@ -144,6 +176,10 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
         }
         if (now.isBefore(end)) {
             due.add(end);
+            Stream.concat(plannedStarts.values().stream(), Stream.of(forecastDue))
+                    .filter(now::isBefore)
+                    .forEach(due::add);
+            poweredAgents().flatMap(PastAgent::runEnds).forEach(due::add);
         }
         for (Instant change : List.of(powerCut, powerBack)) {
             if (now.isBefore(change.plus(WATCHED))) {
@@ -160,6 +196,9 @@ final class PastWeekSimulator implements ModelledControlPlane.Listener {
 
     @Override
     public void placement(Placement placement) {
+        Optional.ofNullable(placement.run())
+                .map(JobRun::plan)
+                .ifPresent(plan -> plannedStarts.put(placement.component(), plan.start()));
         if (placement.copies().stream()
                 .anyMatch(copy -> copy.state() == CopyState.Preparing || copy.state() == CopyState.Draining)) {
             moving.add(placement.component());

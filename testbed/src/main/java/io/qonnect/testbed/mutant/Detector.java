@@ -7,6 +7,7 @@ public enum Detector {
     load("io.qonnect.testbed.simulation.load.LoadSeeds"),
     reports("io.qonnect.testbed.simulation.reports.FalseReportSeeds"),
     fit("io.qonnect.testbed.simulation.fit.FitSeeds"),
+    jobs("io.qonnect.testbed.simulation.jobs.JobSeeds"),
     data("io.qonnect.testbed.simulation.data.DataSeeds");
 
     private final String runner;

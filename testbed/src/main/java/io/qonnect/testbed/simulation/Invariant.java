@@ -109,5 +109,9 @@ public enum Invariant {
     /** A component with {@code data} never has running pods in two clusters. */
     OneWriter,
     /** The claims that serve have every acknowledged write, also those of ordinals that are scaled down. */
-    Acknowledged
+    Acknowledged,
+    /** A Job with a deadline starts in time while a lead runs and a cluster has room. */
+    StartsInTime,
+    /** A Job with a deadline runs once for each run that was asked for. */
+    RunsOnce
 }

@@ -9,7 +9,8 @@ import io.qonnect.client.store.FederationView;
 import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.store.usage.SavingsAggregator;
 import io.qonnect.kb.decision.MoveCause;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.history.SavingPart;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +33,11 @@ class PastWeekTest {
         assertThat(WEEK.end()).isBetween(NOW.minus(Duration.ofMinutes(6)), NOW);
         assertThat(AppStatus.all(view))
                 .hasSameSizeAs(WORLD.applications())
-                .allSatisfy(status -> assertThat(status.state()).isEqualTo(AppState.Serving));
+                .allSatisfy(status -> assertThat(status.state())
+                        .isEqualTo(
+                                status.application().name().equals("evaluation")
+                                        ? AppState.Scheduled
+                                        : AppState.Serving));
     }
 
     @Test
@@ -86,6 +91,7 @@ class PastWeekTest {
         assertThat(saved(savings, "analytics").money().get("EUR")).isGreaterThan(30);
         assertThat(saved(savings, "research").grams()).isGreaterThan(10_000);
         assertThat(saved(savings, "media").grams()).isPositive();
+        assertThat(savings.total().savedBy(SavingPart.waiting).grams()).isGreaterThan(500);
     }
 
     private static EstimatedConsumption saved(Savings savings, String team) {

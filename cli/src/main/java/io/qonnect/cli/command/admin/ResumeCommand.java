@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "Without APP: ends a mass-failure stop, so that the silent clusters count as lost and their "
                     + "components are replaced. With APP: retries the application in clusters where it failed, as a"
                     + " new version would, and in those where it missed a service level."
-                    + " A roll-out that is halted or rolled back is tried again, and so is a move with data."
+                    + " A roll-out that is halted or rolled back is tried again, and so is a move with data. Jobs that wait for a better hour start now."
         },
         footer = {
             "",
@@ -127,7 +127,10 @@ public final class ResumeCommand extends BaseCommand {
         ChangeContext context = connection.change();
         AppKey key = typed.toChange(context.view(ViewTopic.Decisions)).application();
         String shown = DisplayFormatter.app(key);
-        console().data(shown + " is to be tried again: " + new ResumeApplication(key).run(context, console()::message));
+        String effect = ResumeApplication.hasWaitingJobs(context.decision(key))
+                ? " is to start its waiting Jobs now: "
+                : " is to be tried again: ";
+        console().data(shown + effect + new ResumeApplication(key).run(context, console()::message));
         console().suggestNext("get components " + shown + " -w");
         return ExitCode.OK;
     }

@@ -13,6 +13,7 @@ import io.qonnect.client.analysis.advice.AdviceReport;
 import io.qonnect.client.analysis.advice.Advisor;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import io.qonnect.client.store.ApplicationLookup;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
@@ -110,11 +111,12 @@ public final class AdviseCommand extends BaseCommand {
     }
 
     private AdviceReport examine(DryRunSnapshot state, Predicate<AppKey> wanted, Duration limit) {
+        ValueHistory history = connection.federation().valueHistory(Instant.now());
         Spinner spinner = console().spinner("asking what-if questions");
         try {
             Instant now = Instant.now();
             Advisor advisor = new Advisor();
-            advisor.plan(state, wanted, now);
+            advisor.plan(state, history, wanted, now);
             while (advisor.hasWork()
                     && !Thread.currentThread().isInterrupted()
                     && Duration.between(now, Instant.now()).compareTo(limit) < 0) {

@@ -5,10 +5,12 @@ import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ArgumentParser;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.BacktestFormatter;
+import io.qonnect.cli.page.JobBacktestFormatter;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.analysis.backtest.Backtest;
 import io.qonnect.client.analysis.backtest.BacktestSettings;
 import io.qonnect.client.analysis.backtest.BacktestWorkload;
+import io.qonnect.client.analysis.backtest.JobBacktest;
 import io.qonnect.client.analysis.backtest.MetricSeries;
 import io.qonnect.client.analysis.backtest.MetricSeriesAssembler;
 import io.qonnect.client.text.DisplayFormatter;
@@ -19,6 +21,7 @@ import io.qonnect.kb.quantity.ParsedQuantity;
 import io.qonnect.kb.reading.LenientMetricValueParser;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -76,9 +79,29 @@ public final class BacktestCommand extends BaseCommand {
             arity = "1",
             paramLabel = "true|false",
             description =
-                    "Whether the rules know values 12 hours ahead; default true for prices, except node prices at uneven times.")
+                    "Whether the rules know values 12 hours ahead, or up to a Job's deadline; default true for prices, except node prices at uneven times.")
     @Nullable
     Boolean announced;
+
+    @Option(
+            names = "--takes",
+            paramLabel = "DURATION",
+            description = "Instead, replay Jobs of this length that may wait for a better hour.")
+    @Nullable
+    String takes;
+
+    @Option(
+            names = "--finish-by",
+            paramLabel = "DURATION",
+            description = "With --takes: the time from publishing to the deadline; default 24h.")
+    @Nullable
+    String finishBy;
+
+    @Option(
+            names = "--forecast-error",
+            paramLabel = "PERCENT",
+            description = "With --takes: the rules see each value too high or too low by this much.")
+    double error;
 
     @Mixin
     WorkloadOptions workload = new WorkloadOptions();
@@ -94,23 +117,49 @@ public final class BacktestCommand extends BaseCommand {
         Duration move = ArgumentParser.parseDuration("--move-time", moveTime);
         String id = metricId();
         BacktestWorkload charged = workload.workload(id, unit);
+        if (takes == null ? finishBy != null || error != 0 : charged != null) {
+            throw RequestFailed.usage("--finish-by and --forecast-error go with --takes, and --cores does not.");
+        }
         SortedMap<String, ZoneCalendar> calendars = files.read(unit, console()::message);
         MetricSeries series = MetricSeriesAssembler.assemble(calendars, console()::message);
         boolean ahead = announced != null ? announced : isUsuallyAnnounced(id, calendars.values());
         console()
                 .message(
                         ahead
-                                ? "The rules know each value 12 hours ahead; if nobody announces these values, add --announced false."
+                                ? "The rules know each value "
+                                        + (takes == null ? "12 hours ahead" : "up to the deadline")
+                                        + "; if nobody announces these values, add --announced false."
                                 : "The rules know each value only from its start.");
-        Backtest backtest = Backtest.run(new BacktestSettings(id, unit, move, ahead, charged), series);
+        BacktestSettings settings = new BacktestSettings(id, unit, move, ahead, charged);
+        if (takes == null) {
+            Backtest backtest = Backtest.run(settings, series);
+            print(BacktestFormatter.text(backtest), backtest.result());
+        } else {
+            replayJobs(settings, series, ArgumentParser.parseDuration("--takes", takes));
+        }
+        return ExitCode.OK;
+    }
+
+    private void replayJobs(BacktestSettings settings, MetricSeries series, Duration length) {
+        Duration within = ArgumentParser.parseDuration("--finish-by", Objects.requireNonNullElse(finishBy, "24h"));
+        if (length.toSeconds() < 1 || within.compareTo(length) < 0) {
+            throw RequestFailed.usage("--takes must be at least 1 s, and no longer than --finish-by.");
+        }
+        if (!(error >= 0 && error <= 100)) {
+            throw RequestFailed.usage("--forecast-error must be from 0 to 100.");
+        }
+        JobBacktest.Result result = JobBacktest.run(settings, series, length, within, error / 100);
+        print(JobBacktestFormatter.text(result), result);
+    }
+
+    private void print(String text, Object result) {
         console()
                 .raw(
                         switch (output) {
-                            case text -> BacktestFormatter.text(backtest);
-                            case json -> DisplayFormatter.json(backtest.result());
-                            case yaml -> DisplayFormatter.yaml(backtest.result());
+                            case text -> text;
+                            case json -> DisplayFormatter.json(result);
+                            case yaml -> DisplayFormatter.yaml(result);
                         });
-        return ExitCode.OK;
     }
 
     /** Whether values are prices that a market or a tariff announces. Node prices that change at uneven times are spot prices, which nobody announces. */

@@ -7,6 +7,7 @@ import io.qonnect.cli.command.options.SelectionOptions;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.SavingsReportFormatter;
 import io.qonnect.cli.page.SavingsTeamFormatter;
+import io.qonnect.client.store.ViewTopic;
 import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.name.AppKey;
@@ -52,7 +53,8 @@ public final class SavingsReportCommand extends BaseCommand {
     @Option(
             names = "--since",
             paramLabel = "DURATION",
-            description = "How far to look back; default 24h, and 35d with --by-month.")
+            description =
+                    "How far to look back; default 24h, and 35d with --by-month. Without it, monthly figures come from up to 30 days.")
     @Nullable
     String period;
 
@@ -77,6 +79,9 @@ public final class SavingsReportCommand extends BaseCommand {
         Savings savings = connection
                 .federation()
                 .savings(Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(duration), wanted);
+        if (period == null && !byMonth) {
+            savings = savings.withRatesOf(connection.federation().lastMonth(Instant.now(), wanted));
+        }
         if (savings.applications().isEmpty()) {
             String scopeSuffix = named != null ? " of " + named : selection.describe();
             console()
@@ -100,6 +105,11 @@ public final class SavingsReportCommand extends BaseCommand {
                             case json -> DisplayFormatter.json(savings);
                             case yaml -> DisplayFormatter.yaml(savings);
                         });
+        if (output == Output.text && !byMonth) {
+            console()
+                    .raw(SavingsReportFormatter.waitingJobs(
+                            connection.view(ViewTopic.Decisions).decisionState().decisions(), wanted));
+        }
         return ExitCode.OK;
     }
 }

@@ -1,16 +1,18 @@
 package io.qonnect.client.analysis.advice;
 
 import io.qonnect.client.analysis.whatif.ConsumptionEstimator;
+import io.qonnect.client.analysis.whatif.PastDays;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import io.qonnect.client.status.component.SlotPlace;
 import io.qonnect.client.store.ClusterRecords;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Decision;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.qos.objective.ObjectiveCalculators;
 import java.time.Instant;
 import java.util.Collections;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class AdvicePlan {
     private final DryRunSnapshot state;
     private final Instant at;
+    private final PastDays past;
+    private final DryRunSnapshot averaged;
     private final Map<AppKey, Use> uses = new TreeMap<>();
     private final Map<AdviceQuestion, Set<AppKey>> questions = new LinkedHashMap<>();
     private final int clustersHash;
@@ -60,10 +64,12 @@ final class AdvicePlan {
         }
     }
 
-    AdvicePlan(DryRunSnapshot state, Instant now) {
+    AdvicePlan(DryRunSnapshot state, ValueHistory history, Instant now) {
+        past = PastDays.of(state.situation(), history, now);
+        averaged = past.averaged(state);
         this.state = state;
         at = now;
-        ConsumptionEstimator estimator = new ConsumptionEstimator(state.situation(), now);
+        ConsumptionEstimator estimator = new ConsumptionEstimator(averaged.situation(), now);
         state.situation()
                 .wishes()
                 .forEach((key, wish) -> wish.wanted()
@@ -137,6 +143,10 @@ final class AdvicePlan {
         return at;
     }
 
+    AdviceInput input() {
+        return new AdviceInput(state, past, averaged);
+    }
+
     DryRunSnapshot state() {
         return state;
     }
@@ -151,7 +161,7 @@ final class AdvicePlan {
      * readiness, tenants' clusters, versions and places. Prices and other readings are left out, since they change all the time.
      */
     int basisOf(AdviceQuestion question) {
-        int hash = clustersHash;
+        int hash = Objects.hash(clustersHash, past.days());
         for (AppKey key : questions.getOrDefault(question, Set.of())) {
             Use use = Objects.requireNonNull(uses.get(key));
             hash = Objects.hash(hash, key, use.wish().generation(), use.places(), state.clusterLimit(key.namespace()));

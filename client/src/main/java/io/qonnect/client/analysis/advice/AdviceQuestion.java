@@ -1,6 +1,5 @@
 package io.qonnect.client.analysis.advice;
 
-import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.Optional;
@@ -28,5 +27,5 @@ sealed interface AdviceQuestion permits ClusterLossQuestion, UncordonQuestion, L
      * @param concerned the applications for which the answer may have advice
      * @throws RequestFailed if the change that is asked about would be refused
      */
-    Answer examine(DryRunSnapshot state, Set<AppKey> concerned, Instant now);
+    Answer examine(AdviceInput input, Set<AppKey> concerned, Instant now);
 }

@@ -1,7 +1,7 @@
 package io.qonnect.client.analysis.advice;
 
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.util.function.Predicate;
 
 /**

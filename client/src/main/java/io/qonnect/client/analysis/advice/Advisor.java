@@ -2,6 +2,7 @@ package io.qonnect.client.analysis.advice;
 
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.kb.name.AppKey;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,8 +47,8 @@ public final class Advisor {
      *
      * @param wanted the applications whose questions are to be examined
      */
-    public void plan(DryRunSnapshot state, Predicate<AppKey> wanted, Instant now) {
-        AdvicePlan next = new AdvicePlan(state, now);
+    public void plan(DryRunSnapshot state, ValueHistory history, Predicate<AppKey> wanted, Instant now) {
+        AdvicePlan next = new AdvicePlan(state, history, now);
         plan = next;
         examinations.keySet().retainAll(next.questions().keySet());
         due.clear();
@@ -90,7 +91,7 @@ public final class Advisor {
         AdviceQuestion question = due.remove();
         AdviceQuestion.Answer answer = null;
         try {
-            answer = question.examine(current.state(), current.questions().getOrDefault(question, Set.of()), now);
+            answer = question.examine(current.input(), current.questions().getOrDefault(question, Set.of()), now);
         } catch (RequestFailed refused) {
             // a change that would be refused, as by a tenant's limits, is not advised
             answer = AdviceQuestion.Answer.NONE;

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 record Benefit(WhatIfAnswer answer, @Nullable Saving saving) {
     /** Returns the benefit of an answer; empty = there is none, or a component would lose its place. */
-    static Optional<Benefit> of(WhatIfAnswer answer, Predicate<Objective> weighed) {
+    static Optional<Benefit> of(WhatIfAnswer answer, int days, Predicate<Objective> weighed) {
         if (answer.moves().isEmpty() || !answer.unplaced().isEmpty()) {
             return Optional.empty();
         }
         return placed(answer) > 0
                 ? Optional.of(new Benefit(answer, null))
-                : Saving.of(answer, weighed).map(saving -> new Benefit(answer, saving));
+                : Saving.of(answer, days, weighed).map(saving -> new Benefit(answer, saving));
     }
 
     private static int placed(WhatIfAnswer answer) {

@@ -42,7 +42,8 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
     }
 
     @Override
-    public Answer examine(DryRunSnapshot whole, Set<AppKey> concerned, Instant now) {
+    public Answer examine(AdviceInput input, Set<AppKey> concerned, Instant now) {
+        DryRunSnapshot whole = input.state();
         DryRunSnapshot state = whole.narrowedTo(concerned);
         WhatIfAnswer lost = WhatIfEvaluator.answer(state, question(), now);
         List<ComponentKey> down = down(lost);

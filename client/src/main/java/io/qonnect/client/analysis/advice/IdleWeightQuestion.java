@@ -49,7 +49,8 @@ record IdleWeightQuestion(Objective objective) implements AdviceQuestion {
     }
 
     @Override
-    public Answer examine(DryRunSnapshot state, Set<AppKey> concerned, Instant now) {
+    public Answer examine(AdviceInput input, Set<AppKey> concerned, Instant now) {
+        DryRunSnapshot state = input.state();
         List<ClusterProfile> clusters = state.members().values().stream()
                 .flatMap(cluster -> Stream.ofNullable(cluster.profile()))
                 .map(profile -> profile.at(now))

@@ -1,5 +1,6 @@
 package io.qonnect.client.analysis.advice;
 
+import io.qonnect.client.analysis.whatif.PastDays;
 import io.qonnect.client.analysis.whatif.WhatIfAnswer;
 import io.qonnect.client.analysis.whatif.WhatIfEvaluator;
 import io.qonnect.client.analysis.whatif.WhatIfQuestion;
@@ -79,9 +80,10 @@ record LiftedRuleQuestion(Advice.Kind kind, AppKey application, long generation,
     }
 
     @Override
-    public Answer examine(DryRunSnapshot whole, Set<AppKey> concerned, Instant now) {
+    public Answer examine(AdviceInput input, Set<AppKey> concerned, Instant now) {
+        DryRunSnapshot whole = input.averaged();
         DryRunSnapshot state = whole.narrowedTo(concerned);
-        Optional<Benefit> ofAll = benefit(state, change, now);
+        Optional<Benefit> ofAll = benefit(input.past(), state, change, now);
         if (ofAll.isEmpty()) {
             return Answer.NONE;
         }
@@ -100,16 +102,16 @@ record LiftedRuleQuestion(Advice.Kind kind, AppKey application, long generation,
         }
         return least.components().isEmpty()
                 ? Answer.NONE
-                : benefit(state, least, now)
+                : benefit(input.past(), state, least, now)
                         .map(benefit -> answer(state, least, benefit, now))
                         .orElse(Answer.NONE);
     }
 
-    private Optional<Benefit> benefit(DryRunSnapshot state, PlacementChange asked, Instant now) {
+    private Optional<Benefit> benefit(PastDays past, DryRunSnapshot state, PlacementChange asked, Instant now) {
         WhatIfAnswer answer =
-                WhatIfEvaluator.answer(state, question(asked), now).only(application::equals);
+                WhatIfEvaluator.answerOver(past, state, question(asked), now).only(application::equals);
         QosSpec qos = wish(state).wanted().orElseThrow().qos();
-        return Benefit.of(answer, objective -> qos.weight(objective) > 0)
+        return Benefit.of(answer, past.days(), objective -> qos.weight(objective) > 0)
                 .filter(benefit -> answer.moves().stream().anyMatch(move -> isDueToRule(state, move)));
     }
 

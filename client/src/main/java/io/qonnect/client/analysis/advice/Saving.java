@@ -2,9 +2,10 @@ package io.qonnect.client.analysis.advice;
 
 import io.qonnect.client.analysis.whatif.WhatIfAnswer;
 import io.qonnect.client.store.usage.MonthlyRate;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.client.text.EstimateFormat;
 import io.qonnect.kb.application.Objective;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -19,25 +20,27 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a change would save if the present values held for a month.
+ * What a change would save in a month.
  *
  * @param unit the unit of the quantity for which the change is advised: a currency, {@code Wh} or {@code g}
  * @param share the part of that quantity that the changed applications would save
  * @param perMonth the saving in every quantity; a loss is negative
  * @param tradeOff the unit of the money, or else the carbon, of which the change adds more than a trifle; null = there is none
+ * @param days the days of history that the amounts rest on; 0 = only the present values, for which texts give no monthly figure
  */
 public record Saving(
         String unit,
         double share,
         EstimatedConsumption perMonth,
-        @Nullable String tradeOff) {
+        @Nullable String tradeOff,
+        int days) {
     /** The share of an application's use below which a saving is a trifle. */
     private static final double MIN_SHARE = 0.02;
 
     /** The monthly amounts below which a saving is a trifle: 5 of any currency, 5 kWh and 1 kg. */
     private static final Map<String, Double> MIN_AMOUNTS = Map.of("money", 5.0, "energy", 5_000.0, "carbon", 1_000.0);
 
-    /** More digits would feign a precision that a projection from the present values lacks. */
+    /** More digits would feign a precision that a projection lacks. */
     private static final MathContext DIGITS = new MathContext(3);
 
     private static final Map<String, Objective> OBJECTIVES =
@@ -47,7 +50,7 @@ public record Saving(
      * Returns the saving of an answer in the quantity of which the largest share is saved. Only quantities that the
      * applications weigh count, because their owners did not ask for the others. Empty = it saves only trifles.
      */
-    static Optional<Saving> of(WhatIfAnswer answer, Predicate<Objective> weighed) {
+    static Optional<Saving> of(WhatIfAnswer answer, int days, Predicate<Objective> weighed) {
         EstimatedConsumption saved = MonthlyRate.ofHour(answer.change()).map(amount -> 0.0 - amount);
         Map<String, Double> used = MonthlyRate.ofHour(answer.before()).byUnit();
         // a move between currencies would look like a saving of the whole price in one of them
@@ -65,7 +68,11 @@ public record Saving(
                 .filter(amount -> counts(amount.getKey(), amount.getValue(), weighed)
                         && used.getOrDefault(amount.getKey(), 0.0) > 0)
                 .map(amount -> new Saving(
-                        amount.getKey(), amount.getValue() / used.getOrDefault(amount.getKey(), 0.0), saved, tradeOff))
+                        amount.getKey(),
+                        amount.getValue() / used.getOrDefault(amount.getKey(), 0.0),
+                        saved,
+                        tradeOff,
+                        days))
                 .filter(saving -> saving.share >= MIN_SHARE)
                 .max(Comparator.comparingDouble(Saving::share));
     }
@@ -105,18 +112,24 @@ public record Saving(
     String price() {
         return tradeOff == null
                 ? ""
-                : ", but adds " + text(tradeOff, perMonth.byUnit().getOrDefault(tradeOff, 0.0)) + " a month";
+                : ", but adds " + text(tradeOff, perMonth.byUnit().getOrDefault(tradeOff, 0.0)) + period();
+    }
+
+    private String period() {
+        return days == 0 ? " an hour" : " a month";
     }
 
     private String text(String other, double amount) {
-        double size = BigDecimal.valueOf(Math.abs(amount)).round(DIGITS).doubleValue();
+        double size = BigDecimal.valueOf(Math.abs(amount) / (days == 0 ? (double) MonthlyRate.MONTH.toHours() : 1))
+                .round(DIGITS)
+                .doubleValue();
         if (!perMonth.money().containsKey(other)) {
             return EstimateFormat.amount(size, other) + " of " + EstimatedConsumption.quantityOf(other);
         }
         return size < 1000 ? EstimateFormat.amount(size, other) : String.format(Locale.ROOT, "%,.0f %s", size, other);
     }
 
-    /** Returns a sentence with the monthly amounts. It names every loss, and the further savings that are no trifles. */
+    /** Returns a sentence with the amounts. It names every loss, and the further savings that are no trifles. */
     String sentence() {
         List<String> less = new ArrayList<>();
         List<String> more = new ArrayList<>();
@@ -128,7 +141,10 @@ public record Saving(
                 less.add(other.equals(unit) ? 0 : less.size(), text);
             }
         });
-        return "At the present values that saves " + AdviceWords.and(less) + " a month"
+        return (days == 0
+                        ? "At the present values"
+                        : "At the values of the last " + DisplayFormatter.count(days, "day"))
+                + " that saves " + AdviceWords.and(less) + period()
                 + (more.isEmpty() ? "" : ", and adds " + AdviceWords.and(more)) + ".";
     }
 }

@@ -25,9 +25,11 @@ record UncordonQuestion(String subject) implements AdviceQuestion {
     }
 
     @Override
-    public Answer examine(DryRunSnapshot state, Set<AppKey> concerned, Instant now) {
+    public Answer examine(AdviceInput input, Set<AppKey> concerned, Instant now) {
+        DryRunSnapshot state = input.averaged();
         WhatIfQuestion question = WhatIfQuestion.NONE.withUncordoned(List.of(subject));
-        WhatIfAnswer whole = WhatIfEvaluator.answer(state, question, now);
+        int days = input.past().days();
+        WhatIfAnswer whole = WhatIfEvaluator.answerOver(input.past(), state, question, now);
         Map<AppKey, QosSpec> moved = new HashMap<>();
         whole.moves()
                 .forEach(move -> CurrentSpec.of(
@@ -38,6 +40,7 @@ record UncordonQuestion(String subject) implements AdviceQuestion {
             WhatIfAnswer own = answer.only(scope.includes());
             return Benefit.of(
                             own,
+                            days,
                             objective -> own.moves().stream()
                                     .anyMatch(move -> Objects.requireNonNull(moved.get(move.application()))
                                                     .weight(objective)

@@ -9,12 +9,6 @@ import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.cluster.ClusterClasses;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.problem.SafeText;
-import io.qonnect.kb.quantity.Amount;
-import io.qonnect.kb.quantity.ParsedQuantity;
-import io.qonnect.kb.reading.LenientMetricValueParser;
-import io.qonnect.kb.reading.Reading;
-import io.qonnect.kb.reading.ReadingSubject;
 import io.qonnect.kb.report.NodeReport;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.capacity.FreeCapacity;
@@ -30,8 +24,6 @@ import io.qonnect.qos.score.ScoreCore;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,22 +59,23 @@ final class BacktestPlacementSimulator {
     private final MetricSeries values;
     private final Application application;
     private final ScoreCore score = new ScoreCore();
-    private final List<ReadingSeries> series = new ArrayList<>();
-
-    /** The values in the metric's base unit. Most values come many times, and parsing is slow. */
-    private final Map<Double, Amount> converted = new HashMap<>();
+    private final ZoneFeed feed;
 
     private BacktestPlacementSimulator(BacktestSettings settings, MetricSeries values) {
         this.settings = settings;
         this.values = values;
+        feed = new ZoneFeed(settings, values);
+        application = application(settings);
+        score.putWish(application.wish(1));
+    }
+
+    static Application application(BacktestSettings settings) {
         if (Objective.named(settings.metric()).filter(Objective::isMetric).isEmpty()) {
             throw RequestFailed.refused(
                     "The metric is \"" + settings.metric() + "\"; it must be an id such as energy.price.");
         }
-        application = ApplicationReader.read(
-                        APPLICATION.formatted(settings.metric()).getBytes(StandardCharsets.UTF_8))
+        return ApplicationReader.read(APPLICATION.formatted(settings.metric()).getBytes(StandardCharsets.UTF_8))
                 .orElseThrow();
-        score.putWish(application.wish(1));
     }
 
     /**
@@ -102,16 +95,11 @@ final class BacktestPlacementSimulator {
     private int[] plan(boolean shortcut) {
         Duration cooldown = Duration.ofSeconds(application.spec().cooldownSeconds());
         int[] plan = new int[values.steps()];
-        int published = 0;
+
         Instant moved = values.step(0).from();
         for (int t = 0; t < plan.length; t++) {
             Instant now = values.step(t).from();
-            while (published < plan.length
-                    && (published <= t
-                            || (settings.announced()
-                                    && values.step(published).from().isBefore(now.plus(ReadingSeries.HORIZON))))) {
-                publish(published++, now);
-            }
+            feed.advance(now, ReadingSeries.HORIZON);
             if (t > 0 && (now.isBefore(moved.plus(cooldown)) || (shortcut && isWaitingBest(t, plan[t - 1])))) {
                 plan[t] = plan[t - 1];
             } else {
@@ -143,37 +131,6 @@ final class BacktestPlacementSimulator {
                         values.value(step, zone) >= own && (values.value(step, zone) - own) * seconds >= dearerMove);
     }
 
-    private void publish(int index, Instant now) {
-        MetricSeries.Step step = values.step(index);
-        for (int zone = 0; zone < values.zones().size(); zone++) {
-            Amount amount = inBaseUnit(index, zone);
-            Reading reading = new Reading(
-                    ReadingSubject.cluster(ZoneProfiles.cluster(zone)),
-                    settings.metric(),
-                    amount.unit(),
-                    "file",
-                    List.of(new Reading.Interval(step.from(), step.until(), amount.value())),
-                    !settings.announced(),
-                    null,
-                    null);
-            if (zone == series.size()) {
-                series.add(new ReadingSeries(reading));
-            }
-            series.get(zone).add(reading, now);
-        }
-    }
-
-    private Amount inBaseUnit(int step, int zone) {
-        return converted.computeIfAbsent(values.value(step, zone), value -> {
-            ParsedQuantity<Amount> parsed =
-                    LenientMetricValueParser.parse(settings.metric(), new Amount(value, settings.unit()).text());
-            return parsed.value()
-                    .orElseThrow(() -> RequestFailed.refused(
-                            "The value at " + values.step(step).from() + " in "
-                                    + SafeText.quoted(values.zones().get(zone)) + " " + parsed.problem() + "."));
-        });
-    }
-
     /**
      * Returns the index of the zone that the rules choose.
      *
@@ -182,12 +139,7 @@ final class BacktestPlacementSimulator {
     private int choose(@Nullable String present, Instant now) {
         ApplicationSpec spec = application.spec();
         ComponentSpec component = spec.components().get(0);
-        List<ClusterProfile> profiles = IntStream.range(0, series.size())
-                .mapToObj(zone -> ZoneProfiles.of(
-                        zone,
-                        ZoneProfiles.NODE.cpuMillis() / 1000.0,
-                        Map.of(settings.metric(), series.get(zone).fact(now))))
-                .toList();
+        List<ClusterProfile> profiles = feed.profiles(now);
         score.advance(now);
         profiles.forEach(profile -> score.loadProfile(profile, Set.of()));
         score.place(

@@ -2,9 +2,11 @@ package io.qonnect.client.analysis.backtest;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -93,5 +95,18 @@ public final class MetricSeries {
             }
         }
         return spaced;
+    }
+
+    /** Returns the series with each value too high or too low by a share. The errors are the same in every call. */
+    MetricSeries withErrors(double share) {
+        SplittableRandom signs = new SplittableRandom(1);
+        return new MetricSeries(
+                zones,
+                steps,
+                Arrays.stream(values)
+                        .map(row -> Arrays.stream(row)
+                                .map(value -> value * (signs.nextBoolean() ? 1 + share : 1 - share))
+                                .toArray())
+                        .toArray(double[][]::new));
     }
 }

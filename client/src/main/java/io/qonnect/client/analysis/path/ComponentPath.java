@@ -3,6 +3,7 @@ package io.qonnect.client.analysis.path;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.client.analysis.whatif.MoveForecast;
 import io.qonnect.kb.cluster.ValueTrend;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.name.AppKey;
 import java.time.Instant;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param remark why no forecast is possible, or why the component stays although a cluster ranks higher; null = neither
  * @param slot the number of the slot whose path this is; null = the component has only one, or only sites
  * @param slots how many numbered slots the component has; null as for {@code slot}
+ * @param plannedStart null = the component's Jobs do not wait
  */
 public record ComponentPath(
         AppKey application,
@@ -45,7 +47,8 @@ public record ComponentPath(
         @Nullable Instant foreseenUntil,
         @Nullable String remark,
         @Nullable String slot,
-        @Nullable Integer slots) {
+        @Nullable Integer slots,
+        JobRun.@Nullable Plan plannedStart) {
 
     /**
      * The values of a cluster.

@@ -7,6 +7,7 @@ import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import io.qonnect.client.status.component.SlotPlace;
 import io.qonnect.client.status.component.SlotStatus;
 import io.qonnect.client.status.explain.SiteExplainer;
+import io.qonnect.client.store.values.PastValues;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.Objective;
 import io.qonnect.kb.application.QosSpec;
@@ -14,6 +15,7 @@ import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.ComponentKey;
 import io.qonnect.qos.charge.ChargeCalculator;
@@ -21,6 +23,7 @@ import io.qonnect.qos.charge.ChargeFormula;
 import io.qonnect.qos.charge.Demand;
 import io.qonnect.qos.filter.RejectionCode;
 import io.qonnect.qos.sheet.ScoreRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,6 +68,7 @@ public final class ComponentPathBuilder {
     private final @Nullable String present;
 
     private final int slots;
+    private final Optional<JobRun> waiting;
     private final PastValues past;
     private final Instant now;
     private final CurrentClusterRanking ranking;
@@ -88,6 +92,7 @@ public final class ComponentPathBuilder {
         ranking = CurrentClusterRanking.of(state, key, now);
         Decision decision = state.situation().decisions().get(key.application());
         slot = Slot.numbered(key.component(), number);
+        waiting = Optional.ofNullable(decision).flatMap(last -> last.waitingRun(key.component()));
         present = SlotPlace.running(decision, key.component()).get(slot);
         slots = SlotPlace.numberedSlots(decision, key.component()).size();
         if (number > Math.max(1, slots)) {
@@ -134,8 +139,15 @@ public final class ComponentPathBuilder {
                 remark = String.join(" ", impossible.sentences());
             }
         }
-        TimeGrid grid = TimeGrid.of(since, now, MAX_STEPS);
-        List<ComponentPath.Visit> path = within(grid, visits, coming);
+        TimeGrid grid = TimeGrid.of(
+                since,
+                now,
+                plannedRun()
+                        .map(ComponentPath.Visit::until)
+                        .map(end -> end.plus(Duration.ofHours(1)))
+                        .orElse(now),
+                MAX_STEPS);
+        List<ComponentPath.Visit> path = within(grid, plannedRun().map(List::of).orElse(visits), coming);
         List<String> measures = measures();
         String measure = wanted != null ? wanted : measures.stream().findFirst().orElse(Objective.cost.name());
         Set<String> clusters = new LinkedHashSet<>();
@@ -181,7 +193,21 @@ public final class ComponentPathBuilder {
                 foreseenUntil,
                 remark,
                 slots > 1 ? SlotStatus.nameOf(slot) : null,
-                slots > 1 ? slots : null);
+                slots > 1 ? slots : null,
+                waiting.map(JobRun::plan).orElse(null));
+    }
+
+    private Optional<ComponentPath.Visit> plannedRun() {
+        return waiting.flatMap(run -> Optional.ofNullable(run.plan())
+                .map(plan -> new ComponentPath.Visit(
+                        plan.cluster(),
+                        plan.start(),
+                        plan.start().plus(run.spec().takes()),
+                        null,
+                        plan.why(),
+                        false,
+                        null,
+                        true)));
     }
 
     /** Says why the component does not move to the highest-ranked cluster that no sibling has; null = it runs there, or nowhere. */

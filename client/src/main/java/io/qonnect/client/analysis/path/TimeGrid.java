@@ -29,9 +29,15 @@ public record TimeGrid(List<Long> times) {
 
     /** Returns a grid from {@code since} into the future, which takes half as long as the past and ends where Score's look-ahead does. The step is the finest that gives at most {@code maxSteps} steps. */
     public static TimeGrid of(Instant since, Instant now, int maxSteps) {
+        return of(since, now, now, maxSteps);
+    }
+
+    /** Returns a grid that reaches at least until {@code end}. */
+    static TimeGrid of(Instant since, Instant now, Instant end, int maxSteps) {
         long first = since.getEpochSecond();
         long present = now.getEpochSecond();
-        long last = present + Math.min((present - first) / 2, ReadingSeries.HORIZON.toSeconds());
+        long last = Math.max(
+                end.getEpochSecond(), present + Math.min((present - first) / 2, ReadingSeries.HORIZON.toSeconds()));
         long step = STEPS.stream()
                 .map(Duration::toSeconds)
                 .filter(seconds -> (last - first) / seconds <= maxSteps)

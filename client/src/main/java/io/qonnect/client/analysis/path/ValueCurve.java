@@ -1,5 +1,6 @@
 package io.qonnect.client.analysis.path;
 
+import io.qonnect.client.store.values.PastValues;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.ValueTrend;

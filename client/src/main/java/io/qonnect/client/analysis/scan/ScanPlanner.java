@@ -6,7 +6,7 @@ import io.qonnect.client.store.usage.MonthlyRate;
 import io.qonnect.demand.nodes.PodSet;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.cluster.ClusterProfile;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.planner.capacity.Fit;
 import io.qonnect.planner.capacity.FreeCapacity;
 import io.qonnect.qos.charge.ChargeCalculator;

@@ -1,7 +1,7 @@
 package io.qonnect.client.analysis.scan;
 
 import io.qonnect.kb.cluster.Resources;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

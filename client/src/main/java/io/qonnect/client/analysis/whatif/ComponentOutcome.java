@@ -1,8 +1,8 @@
 package io.qonnect.client.analysis.whatif;
 
 import io.qonnect.client.text.DisplayFormatter;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.qos.charge.Charge;
 import java.util.ArrayList;
 import java.util.List;

@@ -43,6 +43,10 @@ final class PlacementComparison {
     private final PlacementCharger chargesWithout;
     private final PlacementCharger chargesWith;
     private final Set<String> contested = new HashSet<>();
+    private final Instant now;
+
+    /** The days over which amounts are averaged; null = they are those of the present hour. */
+    private final @Nullable PastDays past;
 
     PlacementComparison(
             DryRunInput input,
@@ -50,7 +54,10 @@ final class PlacementComparison {
             DryRunFinalState without,
             DryRunFinalState with,
             Collection<String> drained,
-            Instant now) {
+            Instant now,
+            @Nullable PastDays past) {
+        this.now = now;
+        this.past = past;
         this.input = input;
         this.changed = changed;
         this.without = without;
@@ -74,7 +81,9 @@ final class PlacementComparison {
             Wish wish = changed.wishes().get(key);
             Optional.ofNullable(wish).flatMap(Wish::wanted).ifPresent(spec -> {
                 Map<String, List<TrafficOutcome>> traffic = traffic(key, spec, decision);
-                spec.components()
+                // Jobs with a deadline run for hours, so no lasting rate follows from their place
+                spec.components().stream()
+                        .filter(component -> past == null || component.run() == null)
                         .forEach(component -> outcomes.add(outcome(
                                 key, spec, component, decision, traffic.getOrDefault(component.name(), List.of()))));
             });
@@ -150,10 +159,18 @@ final class PlacementComparison {
                 unplaced.add(new WhatIfAnswer.Unplaced(
                         key, name, from, whyLeft(decision, place.slot(), from + " is lost"), number, remaining));
             }
-            pods.add(new PodOutcome(
-                    chargesWithout.pods(key, component, from),
-                    chargesWith.pods(key, component, to == null ? from : to),
-                    !moved || from != null));
+            Charge old = chargesWithout.pods(key, component, from);
+            Charge next = chargesWith.pods(key, component, to == null ? from : to);
+            if (past != null
+                    && past.vary()
+                    && moved
+                    && from != null
+                    && to != null
+                    && FollowingCharger.follows(spec, component, decision)) {
+                old = FollowingCharger.perHour(input.scoreRequest(key, now), name, from, old, past);
+                next = FollowingCharger.perHour(changed.scoreRequest(key, now), name, to, next, past);
+            }
+            pods.add(new PodOutcome(old, next, !moved || from != null));
             movesAnyway |= !moved && to != null && runs(to) && present != null && !present.equals(from);
         }
         pods.addAll(podsAtSites(key, component, decision));

@@ -1,6 +1,6 @@
 package io.qonnect.client.analysis.whatif;
 
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.qos.charge.Charge;
 import java.util.Map;
 

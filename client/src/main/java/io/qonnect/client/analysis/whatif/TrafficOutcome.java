@@ -2,7 +2,7 @@ package io.qonnect.client.analysis.whatif;
 
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.Metric;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.qos.objective.AmountFormatter;
 import io.qonnect.qos.traffic.TrafficCharge;
 import java.util.ArrayList;

@@ -11,6 +11,7 @@ import io.qonnect.kb.cluster.ClusterRegistration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Predicts the effect of a hypothetical change, such as the loss of a cluster. It simulates the placement of all
@@ -35,6 +36,16 @@ public final class WhatIfEvaluator {
 
     /** Like {@link #answer}, for a question that the program has made up. It may have any number of changes. */
     public static WhatIfAnswer answerUnbounded(DryRunSnapshot state, WhatIfQuestion question, Instant now) {
+        return evaluate(state, question, now, null);
+    }
+
+    /** Answers with the mean hourly amounts of past days. The state must be {@link PastDays#averaged averaged} over them. */
+    public static WhatIfAnswer answerOver(PastDays past, DryRunSnapshot state, WhatIfQuestion question, Instant now) {
+        return evaluate(state, question, now, past);
+    }
+
+    private static WhatIfAnswer evaluate(
+            DryRunSnapshot state, WhatIfQuestion question, Instant now, @Nullable PastDays past) {
         state.requireUsable();
         WhatIfScenarioBuilder scenario = new WhatIfScenarioBuilder(state, question, now);
         return compare(
@@ -43,7 +54,8 @@ public final class WhatIfEvaluator {
                 question.drained(),
                 scenario.remarks(),
                 scenario.commands(),
-                now);
+                now,
+                past);
     }
 
     /**
@@ -64,7 +76,7 @@ public final class WhatIfEvaluator {
                         metric + " of " + changed.name() + " is taken as unknown, although its nodes may report it.")
                 .toList();
         List<String> drained = changed.draining() ? List.of(changed.name()) : List.of();
-        return compare(state.situation(), state.situation().with(next), drained, remarks, List.of(), now);
+        return compare(state.situation(), state.situation().with(next), drained, remarks, List.of(), now, null);
     }
 
     private static WhatIfAnswer compare(
@@ -73,11 +85,16 @@ public final class WhatIfEvaluator {
             List<String> drained,
             List<String> given,
             List<String> commands,
-            Instant now) {
+            Instant now,
+            @Nullable PastDays past) {
         DryRunLead lead = new DryRunLead(input, now);
         DryRunFinalState without = lead.settle(input);
         DryRunFinalState with = lead.settle(changed);
         List<String> remarks = new ArrayList<>(given);
+        if (past != null && past.vary()) {
+            remarks.add("This answer is for the values of the last " + DisplayFormatter.count(past.days(), "day")
+                    + ". In the present hour, other clusters may be chosen.");
+        }
         if (with.massFailure()) {
             remarks.add(
                     "More than half of the clusters would be silent at once, so nothing would move until an operator"
@@ -93,7 +110,7 @@ public final class WhatIfEvaluator {
         if (!with.atRest() || !without.atRest()) {
             remarks.add("The decisions did not come to rest in the dry run, so more may move than is listed.");
         }
-        PlacementComparison comparison = new PlacementComparison(input, changed, without, with, drained, now);
+        PlacementComparison comparison = new PlacementComparison(input, changed, without, with, drained, now, past);
         return WhatIfAnswer.of(new WhatIfAnswer.SourceData(comparison.outcomes(), remarks), commands);
     }
 }

@@ -13,6 +13,7 @@ import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -164,7 +165,10 @@ public record DryRunResult(
         ClusterChoice choice = decision.choice(slot);
         return choice != null && decision.pending(slot) == null
                 ? choice.cluster()
-                : present(decision, slot.component()).get(slot);
+                : decision.waitingRun(slot.component())
+                        .map(JobRun::plan)
+                        .map(JobRun.Plan::cluster)
+                        .orElse(present(decision, slot.component()).get(slot));
     }
 
     /** Returns the size and the pause of a component whose data would move. */

@@ -7,11 +7,12 @@ import io.qonnect.client.reason.WarningCode;
 import io.qonnect.client.status.component.PlacementBlockers;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.order.OperatorOrder;
 import java.time.Instant;
 
-/** Lets the lead try again what it has given up for an application. */
+/** Lets the lead try again what it has given up for an application, and start its Jobs that wait. */
 public record ResumeApplication(AppKey application) implements OrderOperation {
     @Override
     public Right right() {
@@ -19,7 +20,12 @@ public record ResumeApplication(AppKey application) implements OrderOperation {
     }
 
     public static boolean isPossible(Decision decision) {
-        return !PlacementBlockers.failureMessages(decision).isEmpty();
+        return hasWaitingJobs(decision)
+                || !PlacementBlockers.failureMessages(decision).isEmpty();
+    }
+
+    public static boolean hasWaitingJobs(Decision decision) {
+        return decision.runs().values().stream().anyMatch(JobRun::waits);
     }
 
     @Override

@@ -20,6 +20,8 @@ public enum Activity {
     Held,
     /** The component runs nowhere, or in too few clusters, and waits for a cluster that can take it. */
     Waiting,
+    /** The component's Jobs wait for their planned start. */
+    Scheduled,
     /** Old copies are still to be removed. */
     CleaningUp,
     None;
@@ -31,6 +33,7 @@ public enum Activity {
             case Serving, Down, Deleted -> None;
             case Retiring, Draining, Deleting -> CleaningUp;
             case RollingOut -> RollingOut;
+            case Scheduled -> Scheduled;
             case Replacing, MovingData -> Moving;
             case FailingOver -> starts ? Moving : has(copies, CopyState.Serving) ? CleaningUp : Waiting;
             case Starting, Absent ->

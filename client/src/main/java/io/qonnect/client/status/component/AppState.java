@@ -8,6 +8,8 @@ public enum AppState {
     Serving,
     /** The application version is accepted, and the leader has not decided on it yet. */
     Accepted,
+    /** The Jobs of a component wait for their planned start, and all is well. */
+    Scheduled,
     /** A component is starting for the first time. */
     Placing,
     /**
@@ -39,6 +41,7 @@ public enum AppState {
         return switch (progress.phase()) {
             case Serving -> Serving;
             case Retiring -> Retiring;
+            case Scheduled -> Scheduled;
             case Replacing, RollingOut, Draining, MovingData -> progress.stalled() ? Stalled : Moving;
             case Down -> NotAvailable;
             case Starting -> Placing;

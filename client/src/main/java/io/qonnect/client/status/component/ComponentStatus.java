@@ -13,6 +13,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
@@ -236,10 +237,11 @@ public record ComponentStatus(
 
     /**
      * Returns whether the component counts as serving: it has ready pods in the cluster that serves it, as far as is
-     * known, or it has run to completion.
+     * known, or its Jobs wait for their start or have completed.
      */
     public boolean serves() {
         return finished()
+                || state == AppState.Scheduled
                 || !clusters.isEmpty()
                 || (cluster != null
                         && copies.stream()
@@ -340,6 +342,7 @@ public record ComponentStatus(
                 Activity.of(progress, copies),
                 decision.map(d -> d.choice(name))
                         .flatMap(PlacementExplainer::firstReason)
+                        .or(() -> decision.flatMap(d -> d.waitingRun(name)).map(JobRun::describeWait))
                         .orElse(null),
                 clusters,
                 summary,

@@ -113,6 +113,11 @@ public final class HealthAssessor {
         PendingComponent pending = decision == null ? null : decision.pending(key.component());
         return switch (cause) {
             case Completed -> "its Jobs have completed";
+            case Scheduled ->
+                Optional.ofNullable(decision)
+                        .flatMap(last -> last.waitingRun(key.component()))
+                        .map(run -> "it " + run.describeWait())
+                        .orElse(null);
             case ScaledToZero -> "it is scaled to zero";
             case Serves ->
                 pending == null

@@ -142,8 +142,12 @@ final class ComponentExplainer {
             scores.ifPresent(known ->
                     why.addAll(PlacementExplainer.of(known, choice.get().cluster())));
         }
+        decision.flatMap(last -> last.waitingRun(slot.component()))
+                .ifPresent(run -> why.add(run.explainWait(slot.component())));
         decision.map(last -> last.trials().get(slot.component())).ifPresent(trial -> why.addAll(trial.steps()));
-        if (choice.isPresent() && scores.isPresent()) {
+        if (choice.isPresent()
+                && scores.isPresent()
+                && !decision.orElseThrow().runs().containsKey(slot.component())) {
             why.addAll(CurrentScoreCalculator.remarks(
                     choice.get(), scores.get(), sheet.orElseThrow().algorithm()));
             traffic.ifPresent(explainer -> why.addAll(explainer.remarks(scores.get(), choice.get())));

@@ -65,6 +65,7 @@ public record SlotSiblings(
                 all.reasons(),
                 all.rejections(),
                 all.offersFrom(clusters.get(slot)),
-                List.of());
+                List.of(),
+                null);
     }
 }

@@ -188,7 +188,8 @@ public record OperationProgress(
         if (component.state() == AppState.Pending) {
             return Optional.of(pending(component));
         }
-        if (!List.of(AppState.Serving, AppState.Retiring, AppState.Partial).contains(component.state())
+        if (!List.of(AppState.Serving, AppState.Retiring, AppState.Scheduled, AppState.Partial)
+                        .contains(component.state())
                 && !RolloutStatus.leavesSitesBehind(view, component.application(), component.component())) {
             return Optional.of(line(component));
         }
@@ -198,6 +199,9 @@ public record OperationProgress(
     }
 
     private static String result(ComponentStatus component) {
+        if (component.state() == AppState.Scheduled) {
+            return String.valueOf(component.why());
+        }
         SpreadStatus spread = component.spread();
         if (spread == null) {
             return component.finished() ? "has done its work" : "serves on " + component.cluster();

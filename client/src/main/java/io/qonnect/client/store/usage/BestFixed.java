@@ -1,8 +1,8 @@
 package io.qonnect.client.store.usage;
 
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
 import io.qonnect.kb.history.UsageNotes;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;

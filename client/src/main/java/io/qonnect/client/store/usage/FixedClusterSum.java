@@ -1,7 +1,7 @@
 package io.qonnect.client.store.usage;
 
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

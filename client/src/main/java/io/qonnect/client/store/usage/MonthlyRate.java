@@ -1,7 +1,8 @@
 package io.qonnect.client.store.usage;
 
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.history.SavingPart;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,6 +19,7 @@ public record MonthlyRate(
         EstimatedConsumption baseline,
         EstimatedConsumption savedByChoice,
         EstimatedConsumption savedByForcedMoves,
+        EstimatedConsumption savedByWaiting,
         long countedSeconds,
         boolean rough) {
 
@@ -26,7 +28,7 @@ public record MonthlyRate(
     /** The time that counts as a whole day. A report on 24 hours lacks the last minutes, whose totals are not written yet. */
     private static final Duration NEARLY_A_DAY = Duration.ofHours(23);
 
-    private static final Duration MONTH = Duration.ofHours(730);
+    public static final Duration MONTH = Duration.ofHours(730);
 
     /** Returns the rate of a line that counts the given time; empty = that time is too short. */
     static Optional<MonthlyRate> of(Savings.Line line, Duration counted) {
@@ -42,8 +44,15 @@ public record MonthlyRate(
                 line.baseline().times(factor),
                 line.savedByChoice().times(factor),
                 line.savedBy(SavingPart.forced).times(factor),
+                line.savedBy(SavingPart.waiting).times(factor),
                 counted.toSeconds(),
                 counted.compareTo(NEARLY_A_DAY) < 0));
+    }
+
+    /** Returns the counted time in words, such as {@code 7 days}. */
+    public String basis() {
+        return DisplayFormatter.count(
+                Math.round((double) countedSeconds / Duration.ofDays(1).toSeconds()), "day");
     }
 
     /** Returns what an hourly use adds up to in a month. */

@@ -3,17 +3,19 @@ package io.qonnect.client.store.usage;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.qonnect.kb.decision.MoveCause;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.history.TrafficUse;
 import io.qonnect.kb.history.UsageNotes;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +78,12 @@ public record Savings(
         /** Returns the saving without what forced moves, such as failovers, saved or lost. Those were nobody's choice. */
         @JsonProperty
         public EstimatedConsumption savedByChoice() {
-            return savedBy(SavingPart.gain).plus(savedBy(SavingPart.unclassified));
+            return savedBy(SavingPart.gain).plus(savedBy(SavingPart.waiting)).plus(savedBy(SavingPart.unclassified));
+        }
+
+        /** Returns the rate per month, if it rests on enough history to be shown. */
+        public Optional<MonthlyRate> soundRate() {
+            return Optional.ofNullable(perMonth).filter(rate -> !rate.rough());
         }
 
         /** Returns how often a component served again in another cluster after its own was lost. */
@@ -112,6 +119,10 @@ public record Savings(
 
         /** Returns this line with the rate per month that follows from the time that it counts. */
         Line over(Duration counted) {
+            return withRate(MonthlyRate.of(this, counted).orElse(null));
+        }
+
+        private Line withRate(@Nullable MonthlyRate rate) {
             return new Line(
                     name,
                     used,
@@ -124,8 +135,35 @@ public record Savings(
                     traffic,
                     baselineTraffic,
                     bestFixed,
-                    MonthlyRate.of(this, counted).orElse(null));
+                    rate);
         }
+    }
+
+    /** Returns these sums with the rates per month of a longer period. A line that the longer period lacks keeps its own rate. */
+    public Savings withRatesOf(Savings longer) {
+        return new Savings(
+                estimates,
+                baseline,
+                since,
+                countedFrom,
+                countedUntil,
+                withRates(List.of(total), List.of(longer.total)).get(0),
+                withRates(namespaces, longer.namespaces),
+                withRates(applications, longer.applications),
+                moves,
+                unknown,
+                unreadable,
+                notes,
+                months);
+    }
+
+    private static List<Line> withRates(List<Line> lines, List<Line> longer) {
+        Map<String, Line> rated = longer.stream()
+                .filter(line -> line.perMonth() != null)
+                .collect(Collectors.toMap(Line::name, line -> line));
+        return lines.stream()
+                .map(line -> line.withRate(rated.getOrDefault(line.name(), line).perMonth()))
+                .toList();
     }
 
     /** A component's move between clusters, with the time at which it ended. */

@@ -1,7 +1,7 @@
 package io.qonnect.client.store.usage;
 
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.SavingPart;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,18 +1,20 @@
 package io.qonnect.client.store.usage;
 
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.history.HistoryRecord.Total;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -109,6 +111,37 @@ public final class UsageHistoryAggregator {
                 .forEach(all ->
                         all.forEach(move -> aggregator.accept(new HistoryRecord(move.at(), move.move(), List.of()))));
         each(since, wanted, (until, total) -> aggregator.accept(new HistoryRecord(until, null, List.of(total))));
+        return aggregator.savings();
+    }
+
+    /** Returns the start of the history from which monthly figures come. It is a midnight, because older totals are kept by day. */
+    public static Instant monthBefore(Instant now) {
+        return now.minus(Duration.ofDays(30)).truncatedTo(ChronoUnit.DAYS);
+    }
+
+    /** Returns when the history of some applications begins; empty = they have none. */
+    public Optional<Instant> begin(Predicate<AppKey> wanted) {
+        return totals.entrySet().stream()
+                .filter(kept -> wanted.test(kept.getKey()) && !kept.getValue().isEmpty())
+                .map(kept -> kept.getValue().firstEntry())
+                .map(first -> SavingsAggregator.firstUncovered(first.getValue(), first.getKey(), Instant.EPOCH))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Sums up the history of up to a month. Only whole days count if there is one, so that no hour of the day weighs more than another. */
+    public Savings lastMonth(Instant now, Predicate<AppKey> wanted) {
+        Instant since = monthBefore(now);
+        Instant first = begin(wanted).filter(since::isBefore).orElse(since);
+        long days = Duration.between(first, now).toDays();
+        Instant end = days == 0
+                ? Instant.MAX
+                : start(first, ChronoUnit.HOURS).plus(Duration.ofDays(days).plusHours(1));
+        SavingsAggregator aggregator = new SavingsAggregator(since, wanted);
+        each(since, wanted, (until, total) -> {
+            if (!until.isAfter(end)) {
+                aggregator.accept(new HistoryRecord(until, null, List.of(total)));
+            }
+        });
         return aggregator.savings();
     }
 

@@ -1,12 +1,12 @@
 package io.qonnect.client.store.usage;
 
 import io.qonnect.kb.decision.MoveCause;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.HistoryRecord.Total;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.history.TrafficUse;
 import io.qonnect.kb.history.UsageNotes;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;

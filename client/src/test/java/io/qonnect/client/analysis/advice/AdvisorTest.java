@@ -13,11 +13,13 @@ import io.qonnect.client.analysis.whatif.WhatIfQuestion;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
 import io.qonnect.client.changes.input.PlacementChange;
 import io.qonnect.client.store.usage.MonthlyRate;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +56,7 @@ class AdvisorTest {
     }
 
     private int examineAll(Advisor advisor, Instant at) {
-        advisor.plan(federation.state(), any -> true, at);
+        advisor.plan(federation.state(), ValueHistory.constantSince(Instant.EPOCH), any -> true, at);
         int count = 0;
         for (; advisor.hasWork(); count++) {
             advisor.examineNext();
@@ -333,7 +335,7 @@ class AdvisorTest {
     void theReportSaysWhatIsNotExaminedAndHowOldTheRestIs() {
         run("team/shop", COST, 2000, "tier: fog");
         Advisor advisor = new Advisor();
-        advisor.plan(federation.state(), any -> true, NOW);
+        advisor.plan(federation.state(), ValueHistory.constantSince(Instant.EPOCH), any -> true, NOW);
         advisor.examineNext();
 
         assertThat(advisor.report(any -> true).remarks())
@@ -358,7 +360,11 @@ class AdvisorTest {
         assertThat(examineAll(advisor, NOW.plusSeconds(10))).isZero();
         assertThat(examineAll(advisor, NOW.plus(Advisor.RENEW_AFTER))).isEqualTo(questions);
         run("team/shop", COST, 2000, "");
-        advisor.plan(federation.state(), any -> true, NOW.plus(Advisor.RENEW_AFTER));
+        advisor.plan(
+                federation.state(),
+                ValueHistory.constantSince(Instant.EPOCH),
+                any -> true,
+                NOW.plus(Advisor.RENEW_AFTER));
         assertThat(advisor.report(any -> true).items()).isEmpty();
     }
 
@@ -388,7 +394,7 @@ class AdvisorTest {
                 null,
                 List.of());
 
-        assertThat(Saving.of(answer, any -> true)).isEmpty();
+        assertThat(Saving.of(answer, 7, any -> true)).isEmpty();
     }
 
     @Test
@@ -458,5 +464,22 @@ class AdvisorTest {
                 .set("fog-1", "price=0.1 EUR/h");
 
         assertThat(advice()).extracting(Advice::kind).doesNotContain(Advice.Kind.Tier, Advice.Kind.Affinity);
+    }
+
+    @Test
+    void givesNoMonthlyFigureOnTheFirstDay() {
+        run("team/shop", COST, 2000, "tier: fog");
+        Advisor advisor = new Advisor();
+        advisor.plan(federation.state(), ValueHistory.constantSince(NOW.minus(Duration.ofHours(20))), any -> true, NOW);
+        while (advisor.hasWork()) {
+            advisor.examineNext();
+        }
+
+        assertThat(advisor.report(any -> true).items())
+                .filteredOn(advice -> advice.saving() != null)
+                .singleElement()
+                .satisfies(advice -> assertThat(advice.title() + advice.detail())
+                        .contains("EUR an hour")
+                        .doesNotContain("month"));
     }
 }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.client.analysis.whatif.SettledFederation;
 import io.qonnect.client.changes.dryrun.DryRunSnapshot;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;
 import java.lang.management.ManagementFactory;
+import java.time.Instant;
 import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.List;
@@ -53,10 +55,13 @@ class LargeAdviceTest {
     }
 
     private static void measure(Advisor advisor, DryRunSnapshot state) {
-        List<AdviceQuestion> all =
-                List.copyOf(new AdvicePlan(state, NOW).questions().keySet());
+        List<AdviceQuestion> all = List.copyOf(new AdvicePlan(state, ValueHistory.constantSince(NOW), NOW)
+                .questions()
+                .keySet());
         System.out.printf(
-                Locale.ROOT, "CPU time: plan %.2f s%n", cpuSeconds(() -> advisor.plan(state, any -> true, NOW)));
+                Locale.ROOT,
+                "CPU time: plan %.2f s%n",
+                cpuSeconds(() -> advisor.plan(state, ValueHistory.constantSince(Instant.EPOCH), any -> true, NOW)));
         Map<Advice.Kind, DoubleSummaryStatistics> times = new EnumMap<>(Advice.Kind.class);
         all.stream()
                 .limit(QUESTIONS)

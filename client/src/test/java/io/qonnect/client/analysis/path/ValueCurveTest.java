@@ -2,6 +2,7 @@ package io.qonnect.client.analysis.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.client.store.values.PastValues;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
@@ -91,7 +92,8 @@ class ValueCurveTest {
                 exact,
                 null,
                 ValueTrend.Outlook.Calendar,
-                List.of(new ValueTrend.Step(NOW.plusSeconds(3600), -12.3456)));
+                List.of(new ValueTrend.Step(NOW.plusSeconds(3600), -12.3456)),
+                null);
         return Fact.builder(100.0, unit, FactState.Fresh, "grid")
                 .observedAt(NOW)
                 .course(trend)

@@ -151,7 +151,13 @@ class MoveForecastTest {
                 .mapToObj(i -> new ValueTrend.Step(NOW.plus(Duration.ofHours(i + 1)), prices[i]))
                 .toList();
         ValueTrend trend = new ValueTrend(
-                NOW.plus(Duration.ofDays(1)), ValueTrend.Range.of(2), ValueTrend.Range.of(2), null, outlook, steps);
+                NOW.plus(Duration.ofDays(1)),
+                ValueTrend.Range.of(2),
+                ValueTrend.Range.of(2),
+                null,
+                outlook,
+                steps,
+                null);
         Fact price = Fact.builder(2.0, "EUR/h", FactState.Fresh, "market")
                 .observedAt(NOW)
                 .course(trend)

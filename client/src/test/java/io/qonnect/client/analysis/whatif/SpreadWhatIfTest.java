@@ -7,9 +7,11 @@ import io.qonnect.client.analysis.advice.Advice;
 import io.qonnect.client.analysis.advice.AdviceReport;
 import io.qonnect.client.analysis.advice.Advisor;
 import io.qonnect.client.changes.dryrun.SiteChanges;
+import io.qonnect.client.store.values.ValueHistory;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.decision.Rollout;
 import io.qonnect.qos.explain.RejectionKind;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -195,7 +197,7 @@ class SpreadWhatIfTest {
     void adviceSeesNoOutageWhileOtherCopiesRun(String componentFields) {
         run(componentFields);
         Advisor advisor = new Advisor();
-        advisor.plan(federation.state(), any -> true, SettledFederation.NOW);
+        advisor.plan(federation.state(), ValueHistory.constantSince(Instant.EPOCH), any -> true, SettledFederation.NOW);
         while (advisor.hasWork()) {
             advisor.examineNext();
         }

@@ -14,7 +14,7 @@ import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.FactState;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.ValueTrend;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.record.Json;
 import io.qonnect.planner.capacity.FitFixture;
 import java.io.IOException;
@@ -195,7 +195,8 @@ class WhatIfEvaluatorTest {
                 one,
                 null,
                 ValueTrend.Outlook.Calendar,
-                List.of(new ValueTrend.Step(SettledFederation.NOW.plusSeconds(10), 1.1)));
+                List.of(new ValueTrend.Step(SettledFederation.NOW.plusSeconds(10), 1.1)),
+                null);
         Map<String, Fact> facts = new TreeMap<>(cheap.facts());
         facts.put(
                 Metric.COST.id(),

@@ -109,7 +109,7 @@ class AppExplanationTest {
     private static Fact reading(Fact fact) {
         ValueTrend.Range exact = ValueTrend.Range.of(Objects.requireNonNullElse(fact.value(), 0.0));
         Instant until = AT.plusSeconds(3600);
-        ValueTrend trend = new ValueTrend(until, exact, exact, null, ValueTrend.Outlook.Calendar, List.of());
+        ValueTrend trend = new ValueTrend(until, exact, exact, null, ValueTrend.Outlook.Calendar, List.of(), null);
         return Fact.builder(fact.value(), fact.unit(), fact.state(), "feed")
                 .observedAt(AT)
                 .course(trend)

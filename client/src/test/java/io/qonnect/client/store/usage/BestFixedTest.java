@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.qonnect.kb.fixture.TestRecords;
-import io.qonnect.kb.history.EstimatedConsumption;
 import io.qonnect.kb.history.FixedClusterComparison;
 import io.qonnect.kb.history.HistoryRecord;
 import io.qonnect.kb.history.SavingPart;
 import io.qonnect.kb.name.AppKey;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.kb.record.Json;
 import java.time.Instant;
 import java.util.ArrayList;

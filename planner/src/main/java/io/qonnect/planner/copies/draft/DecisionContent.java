@@ -8,6 +8,7 @@ import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionBuilder;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.HookRun;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
@@ -42,7 +43,8 @@ public record DecisionContent(
         List<UndeclaredCopy> undeclared,
         @Nullable Rollout rollout,
         Map<String, DataStatus> data,
-        @Nullable HookRun hooks) {
+        @Nullable HookRun hooks,
+        Map<String, JobRun> runs) {
     public static DecisionContent of(Decision decision) {
         return new DecisionContent(
                 decision.generation(),
@@ -60,7 +62,8 @@ public record DecisionContent(
                 decision.undeclared(),
                 decision.rollout(),
                 decision.data(),
-                decision.hooks());
+                decision.hooks(),
+                decision.runs());
     }
 
     /** Sets this content in a decision that is being built. */
@@ -81,7 +84,8 @@ public record DecisionContent(
                 .undeclared(undeclared)
                 .rollout(rollout)
                 .data(data)
-                .hooks(hooks);
+                .hooks(hooks)
+                .runs(runs);
     }
 
     private <T> Map<String, Map<String, T>> ofFailures(Function<Failure, T> part) {
@@ -115,6 +119,7 @@ public record DecisionContent(
                         undeclared,
                         rollout,
                         data,
-                        hooks));
+                        hooks,
+                        runs));
     }
 }

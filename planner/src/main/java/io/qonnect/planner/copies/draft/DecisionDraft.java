@@ -12,6 +12,7 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.DecisionTrigger;
 import io.qonnect.kb.decision.HookRun;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.MeasuredTraffic;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.PendingReason;
@@ -70,6 +71,7 @@ public final class DecisionDraft {
 
     private final Map<String, Map<String, CopyDraft>> copies = new TreeMap<>();
     private final Set<Slot> mayStay = new TreeSet<>();
+    private final Map<String, JobRun> runs = new TreeMap<>();
     private @Nullable CallGraph calls;
     private @Nullable Rollout rollout;
     private @Nullable HookRun hooks;
@@ -96,6 +98,7 @@ public final class DecisionDraft {
             undeclared = current.undeclared();
             rollout = current.rollout();
             hooks = current.hooks();
+            runs.putAll(current.runs());
         }
     }
 
@@ -338,6 +341,7 @@ public final class DecisionDraft {
     public void forgetComponents(Predicate<String> removed) {
         choices.keySet().removeIf(slot -> removed.test(slot.component()));
         pending.keySet().removeIf(slot -> removed.test(slot.component()));
+        runs.keySet().removeIf(removed);
     }
 
     /** Asks for scores without clusters that cannot take a component. A score sheet lists only the best clusters. */
@@ -537,6 +541,15 @@ public final class DecisionDraft {
         hooks = run;
     }
 
+    /** Returns the run of each component with a deadline. */
+    public Map<String, JobRun> runs() {
+        return Collections.unmodifiableMap(runs);
+    }
+
+    public void setRun(String component, @Nullable JobRun run) {
+        runs.compute(component, (same, old) -> run);
+    }
+
     /** Whether the version that serves must stay as it is, until the hooks before its upgrade have succeeded. */
     public boolean awaitsUpgradeHooks() {
         return hooks != null && hooks.stage() == HookStage.PreUpgrade;
@@ -628,6 +641,7 @@ public final class DecisionDraft {
                 deleted ? List.of() : undeclared,
                 deleted ? null : rollout,
                 data.statuses(),
-                deleted ? null : hooks);
+                deleted ? null : hooks,
+                deleted ? Map.of() : Map.copyOf(runs));
     }
 }

@@ -106,7 +106,12 @@ public final class CopyJobs {
 
     /** Returns the hash of the Jobs that the newest wish gives the copy's component; null = there are none. */
     public static @Nullable String hashOfWantedJobs(DecisionDraft draft, CopyDraft copy) {
-        List<JsonNode> jobs = wantedJobs(draft, copy);
+        return hashOfJobs(manifests(draft, copy));
+    }
+
+    /** Returns the hash of the Jobs among manifests; null = there are none. */
+    public static @Nullable String hashOfJobs(List<JsonNode> manifests) {
+        List<JsonNode> jobs = jobs(manifests);
         return jobs.isEmpty()
                 ? null
                 : JsonHash.of(JsonNodeFactory.instance.arrayNode().addAll(jobs)).substring(0, HASH_LENGTH);
@@ -120,7 +125,11 @@ public final class CopyJobs {
     }
 
     private static List<JsonNode> wantedJobs(DecisionDraft draft, CopyDraft copy) {
-        return manifests(draft, copy).stream()
+        return jobs(manifests(draft, copy));
+    }
+
+    private static List<JsonNode> jobs(List<JsonNode> manifests) {
+        return manifests.stream()
                 .filter(manifest -> manifest.path("kind").asText().equals("Job"))
                 .toList();
     }

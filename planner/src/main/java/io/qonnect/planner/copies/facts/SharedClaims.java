@@ -87,7 +87,8 @@ public final class SharedClaims {
                         scores.reasons(),
                         scores.rejections(),
                         scores.offers(),
-                        scores.slotOffers());
+                        scores.slotOffers(),
+                        scores.forecast());
     }
 
     private static boolean takesAll(

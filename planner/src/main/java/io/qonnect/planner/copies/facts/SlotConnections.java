@@ -37,7 +37,8 @@ public final class SlotConnections {
                 .or(() -> harmToCallers(draft, slot, from, to));
     }
 
-    private static Optional<ClusterRejection> refusalOfCalls(
+    /** Returns why the calls of a component would not work from a cluster, while its providers stay where they are. */
+    public static Optional<ClusterRejection> refusalOfCalls(
             DecisionDraft draft, ComponentSpec component, String cluster) {
         Stream<ClusterRejection> ofComponents = component.connectivity().stream()
                 .flatMap(call ->

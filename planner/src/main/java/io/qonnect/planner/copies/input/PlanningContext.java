@@ -14,6 +14,7 @@ import io.qonnect.planner.joint.RoundTripTime;
 import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.selection.LeaveReason;
+import io.qonnect.planner.start.Booking;
 import io.qonnect.qos.filter.ClusterAttributes;
 import java.util.List;
 import java.util.Map;
@@ -148,4 +149,7 @@ public interface PlanningContext {
 
     /** Returns the monotonic time from which components may move to a cluster for a gain. Repeated losses of the cluster delay it. */
     long steadyFrom(String cluster);
+
+    /** Returns the room that the runs of other applications are expected to take. */
+    Stream<Booking> bookingsOfOthers(AppKey application);
 }

@@ -20,6 +20,7 @@ import io.qonnect.planner.liveness.ClusterState;
 import io.qonnect.planner.selection.ExclusionReason;
 import io.qonnect.planner.servicelevel.ServiceReadings;
 import io.qonnect.planner.traffic.CountedTraffic;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param failures clusters on which this version failed, with the reason, by component
  * @param full clusters that could not take a component and are to be left out of the ranking, by component
  * @param strays copies that clusters report although no decision placed them there
- * @param resumed whether an operator asked to retry the components that were given up
+ * @param resumed whether an operator asked to retry the components that were given up, and to start the Jobs that wait
  * @param steering what operators have ordered for the roll-out
  * @param pause the pause that is to be in force; null = none
  * @param others the applications with which this one exchanges objects, by name
@@ -118,6 +119,11 @@ public record PlanningInput(
     /** Returns the waves of the newest wish; null = it has none, or an operator has asked to skip them. */
     public @Nullable RolloutSpec waves() {
         return wish.atOnce() || steering.endsWaves() ? null : spec().rollout();
+    }
+
+    /** Returns how long a component may take to start in a cluster. */
+    public Duration startDeadline(ComponentSpec component) {
+        return Duration.ofNanos(StartDeadlineCalculator.of(component, limits.startDeadline()));
     }
 
     public SecretClearance secrets() {

@@ -4,6 +4,7 @@ import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.Pause;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.PendingReason;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -59,6 +61,21 @@ public final class DecisionEventFactory {
         next.trials().forEach((component, trial) -> addTrialEvents(events, key, component, old, trial, next));
         RolloutEventFactory.between(this, key, old, next, reports).ifPresent(events::add);
         events.addAll(DataEventFactory.between(this, old, next));
+        next.runs().forEach((component, run) -> {
+            Optional<String> before = Optional.ofNullable(old)
+                    .flatMap(last -> last.waitingRun(component))
+                    .map(JobRun::describeWait);
+            if (run.waits() && run.plan() != null && !before.equals(Optional.of(run.describeWait()))) {
+                events.add(event(
+                        next.at(),
+                        Severity.Normal,
+                        EventReasons.START_PLANNED,
+                        key,
+                        component,
+                        run.plan().cluster(),
+                        run.explainWait(component)));
+            }
+        });
         SlotMove.between(old, next).forEach(move -> addMoveEvents(events, key, move, next));
         next.pending().stream()
                 .filter(p -> !p.has(PendingReason.SPREAD_AWAITED)

@@ -6,6 +6,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.testbed.command.federation.ReportFileWriter;
 import io.qonnect.testbed.simulation.data.DataSimulation;
 import io.qonnect.testbed.simulation.fit.FitSimulation;
+import io.qonnect.testbed.simulation.jobs.JobSimulation;
 import io.qonnect.testbed.simulation.load.LoadSimulation;
 import io.qonnect.testbed.simulation.reports.FalseReportSimulation;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
         reports,
         data,
         fit,
+        jobs,
         week
     }
 
@@ -55,6 +57,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
                     + " reports: an agent lies to attract Secrets."
                     + " data: components move with their data, while every step fails."
                     + " fit: clusters with different nodes fail while room is short."
+                    + " jobs: Jobs wait for clean hours, while leads, Streams and forecasts are lost."
                     + " week: report is compared with an independent ledger, for the seeds 1..20 by default.")
     Kind scenario = Kind.faults;
 
@@ -132,6 +135,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
                     ScenarioBatchRunner.simulate(scenario.name(), FalseReportSimulation::run, request, console);
                 case data -> ScenarioBatchRunner.simulate(scenario.name(), DataSimulation::run, request, console);
                 case fit -> ScenarioBatchRunner.simulate(scenario.name(), FitSimulation::run, request, console);
+                case jobs -> ScenarioBatchRunner.simulate(scenario.name(), JobSimulation::run, request, console);
                 case week -> WeekBatchRunner.simulate(request, console);
             };
         }

@@ -73,6 +73,11 @@ public final class ModelledControlPlane {
     private ModelledStreams streams;
     private ModelledLead lead;
     private boolean requireDeclaredLabels;
+    private boolean streamsLost;
+    private boolean leadLost;
+
+    /** The placements and requests that Score has not read, because Streams is lost. */
+    private final List<Object> unscored = new ArrayList<>();
 
     public ModelledControlPlane(Instant start, Duration tick, StoredState state, Listener listener) {
         this(
@@ -150,6 +155,7 @@ public final class ModelledControlPlane {
 
     /** Replaces the lead with one that reads each input through a view, which may hide what an earlier release ignores. */
     public void replaceLead(long epoch, UnaryOperator<LeadInput> view) {
+        leadLost = false;
         lead = lead.successor(view);
         elect(epoch);
     }
@@ -163,7 +169,20 @@ public final class ModelledControlPlane {
 
     /** Replaces Streams with a process that has only the stored state. */
     public void restartStreams() {
+        streamsLost = false;
         streams = startStreams();
+        unscored.forEach(streams::score);
+        unscored.clear();
+    }
+
+    /** Stops all scoring until {@link #restartStreams}. Nothing may be published meanwhile. */
+    public void loseStreams() {
+        streamsLost = true;
+    }
+
+    /** Stops all decisions until {@link #replaceLead}. */
+    public void loseLead() {
+        leadLost = true;
     }
 
     private ModelledStreams startStreams() {
@@ -226,13 +245,17 @@ public final class ModelledControlPlane {
     /** Runs all stages until none has more to do at the present time. */
     public void settle() {
         deliver();
-        streams.work();
+        if (!streamsLost) {
+            streams.work();
+        }
         List<ComponentOutputRecord> sent;
         do {
             deliver();
-            streams.scoreWaiting();
+            if (!streamsLost) {
+                streams.scoreWaiting();
+            }
             deliver();
-            sent = lead.decide();
+            sent = leadLost ? List.of() : lead.decide();
             sent.forEach(this::send);
             lead.sendLinks().forEach(listener::networking);
         } while (!sent.isEmpty() || !published.isEmpty());
@@ -255,7 +278,11 @@ public final class ModelledControlPlane {
                         Topics.HISTORY, 0, history.size(), now().toEpochMilli(), null, Json.bytes(record)));
             }
             listener.written(record);
-            streams.score(record);
+            if (streamsLost) {
+                unscored.add(record);
+            } else {
+                streams.score(record);
+            }
         }
     }
 

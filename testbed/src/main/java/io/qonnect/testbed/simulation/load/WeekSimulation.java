@@ -2,7 +2,7 @@ package io.qonnect.testbed.simulation.load;
 
 import io.qonnect.client.store.usage.Savings;
 import io.qonnect.client.store.usage.SavingsAggregator;
-import io.qonnect.kb.history.EstimatedConsumption;
+import io.qonnect.kb.quantity.EstimatedConsumption;
 import io.qonnect.testbed.simulation.truth.Amounts;
 import io.qonnect.testbed.simulation.truth.Goal;
 import io.qonnect.testbed.simulation.truth.Ledger;

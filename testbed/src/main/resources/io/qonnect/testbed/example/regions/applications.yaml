@@ -169,6 +169,31 @@ spec:
               image: registry.example.org/research/trainer:1.8
               resources: {requests: {cpu: "8", memory: 24Gi}}
 ---
+# The evaluation is published each afternoon, and waits for the cleanest three hours of the next day.
+apiVersion: qonnect.io/v1alpha1
+kind: Application
+metadata: {name: evaluation, namespace: research, labels: {team: research, kind: batch}}
+spec:
+  qos: {algorithm: Proportional, weights: {carbon: 1}}
+  components:
+  - name: benchmark
+    tier: cloud
+    run: {finishBy: 23h, takes: 3h}
+    manifests:
+    - apiVersion: batch/v1
+      kind: Job
+      metadata: {name: benchmark}
+      spec:
+        parallelism: 6
+        completions: 6
+        template:
+          spec:
+            restartPolicy: Never
+            containers:
+            - name: benchmark
+              image: registry.example.org/research/benchmark:1.8
+              resources: {requests: {cpu: "8", memory: 24Gi}}
+---
 # The pipeline follows spot prices.
 apiVersion: qonnect.io/v1alpha1
 kind: Application

@@ -45,6 +45,8 @@ public final class DryRunLead {
     /** How far the dry run of a version looks ahead for moves with data. It shows no move that waits for a long cooldown. */
     private static final Duration DATA_HORIZON = Duration.ofMinutes(5);
 
+    private static final Duration REMOVAL_HORIZON = Duration.ofSeconds(10);
+
     private final DryRunInput dryRunInput;
     private final Instant now;
     private @Nullable List<ScoreSheet> presentSheets;
@@ -88,6 +90,10 @@ public final class DryRunLead {
                 }
             });
             return settleOne(wish, lead, score, DATA_HORIZON);
+        }
+        if (present != null && !present.runs().isEmpty()) {
+            // a new run gets its cluster only when the Jobs of the last one are removed
+            return settleOne(wish, lead, score, REMOVAL_HORIZON);
         }
         ScoreSheet newest = null;
         for (int i = 0; i < MAX_SHEETS; i++) {

@@ -28,7 +28,7 @@ final class SimulatedProfileFactory {
         List<ValueTrend.Step> later =
                 trend.steps().stream().filter(step -> step.from().isAfter(time)).toList();
         return fact.withValue(value)
-                .withCourse(new ValueTrend(trend.until(), exact, exact, null, trend.outlook(), later));
+                .withCourse(new ValueTrend(trend.until(), exact, exact, null, trend.outlook(), later, trend.later()));
     }
 
     static ClusterProfile silent(ClusterProfile profile) {

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.choice;
 
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.text.Phrases;
@@ -167,6 +168,15 @@ final class ClusterChoiceRecorder {
     private List<String> reasonLines(ComponentToPlace open, SelectionResult pick) {
         ComponentSpec component = open.component();
         String cluster = pick.cluster();
+        Optional<JobRun.Plan> plan = Optional.ofNullable(draft.runs().get(component.name()))
+                .map(JobRun::plan)
+                .filter(planned -> planned.cluster().equals(cluster));
+        if (cluster != null && plan.isPresent()) {
+            return List.of(
+                    PlacementExplainer.head(component.name(), cluster) + "its start was planned there for "
+                            + plan.get().start() + ".",
+                    plan.get().why());
+        }
         if (cluster != null && ComponentData.isTied(draft, component.name())) {
             return ComponentData.choiceReasons(component.name(), cluster);
         }

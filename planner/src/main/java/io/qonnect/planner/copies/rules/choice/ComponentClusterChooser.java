@@ -7,7 +7,6 @@ import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Failure;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.decision.Slot;
-import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.draft.CopyDraft;
@@ -34,8 +33,6 @@ import io.qonnect.planner.selection.LeaveReason;
 import io.qonnect.planner.selection.RemainingCapacity;
 import io.qonnect.planner.selection.SelectionResult;
 import io.qonnect.qos.filter.RejectionCode;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +123,8 @@ final class ComponentClusterChooser {
             all.candidates().forEach(c -> others.add(c.cluster()));
             draft.requestScoresWithout(component.name(), others);
         }
-        return new ComponentToPlace(slot, component, scores, present);
+        return new ComponentToPlace(
+                slot, component, present == null ? CandidateFilter.forRun(draft, scores) : scores, present);
     }
 
     /** Removes the clusters that a slot must not choose because of its siblings, or because of its calls. */
@@ -263,7 +261,8 @@ final class ComponentClusterChooser {
                 present.cluster,
                 holds.request(),
                 holds.replicas(),
-                offers && offerPolicy.mayMove(component, present),
+                // the cluster of a run was chosen for all of its hours, and a move would begin the Jobs again
+                offers && component.run() == null && offerPolicy.mayMove(component, present),
                 BetterClusterMovePolicy.newWish(draft, present),
                 leave);
     }
@@ -313,10 +312,7 @@ final class ComponentClusterChooser {
     private ComponentScores previousFirst(Slot slot, ComponentScores scores) {
         ClusterChoice choice = draft.choice(slot);
         String previous = choice == null ? null : choice.previous();
-        List<CandidateCluster> candidates = new ArrayList<>(scores.candidates());
-        candidates.sort(Comparator.comparing(c -> !c.cluster().equals(previous)));
-        return ComponentScores.withoutOffers(
-                scores.component(), candidates, scores.feasible(), scores.reasons(), scores.rejections());
+        return CandidateFilter.withFirst(previous, scores);
     }
 
     /**

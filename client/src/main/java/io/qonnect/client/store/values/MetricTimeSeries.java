@@ -1,4 +1,4 @@
-package io.qonnect.gateway.model;
+package io.qonnect.client.store.values;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.qonnect.kb.history;
+package io.qonnect.kb.quantity;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.qonnect.gateway.model;
+package io.qonnect.client.store.values;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,7 +73,7 @@ class ClusterMetricHistoryTest {
 
     private static ClusterProfile profile(double value, List<ValueTrend.Step> steps) {
         ValueTrend.Range range = ValueTrend.Range.of(value);
-        ValueTrend trend = new ValueTrend(at(600), range, range, null, ValueTrend.Outlook.Calendar, steps);
+        ValueTrend trend = new ValueTrend(at(600), range, range, null, ValueTrend.Outlook.Calendar, steps, null);
         Fact fact = Fact.builder(value, UNIT, FactState.Fresh, "market")
                 .observedAt(NOW)
                 .course(trend)

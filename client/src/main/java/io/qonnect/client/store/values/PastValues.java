@@ -1,4 +1,4 @@
-package io.qonnect.client.analysis.path;
+package io.qonnect.client.store.values;
 
 import io.qonnect.kb.cluster.ClusterProfile;
 import java.util.NavigableMap;

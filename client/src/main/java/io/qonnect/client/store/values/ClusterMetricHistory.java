@@ -1,5 +1,7 @@
-package io.qonnect.gateway.model;
+package io.qonnect.client.store.values;
 
+import io.qonnect.admission.reading.ReadingParser;
+import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
@@ -54,7 +56,15 @@ public final class ClusterMetricHistory {
             List<List<Number>> forecast,
             ValueTrend.Outlook outlook) {}
 
-    void accept(ClusterProfile profile, Instant written, Instant now) {
+    /** Takes a record of the topic {@code readings}. One that cannot be parsed is skipped. */
+    public void accept(TopicRecord record, Instant now) {
+        Optional.ofNullable(record.value())
+                .flatMap(value -> ReadingParser.read(value, Instant.ofEpochMilli(record.timestamp()))
+                        .value())
+                .ifPresent(reading -> accept(reading, now));
+    }
+
+    public void accept(ClusterProfile profile, Instant written, Instant now) {
         profile.facts().forEach((metric, fact) -> {
             Double value = fact.value();
             if (value != null && hasCurve(metric, fact)) {
@@ -85,7 +95,7 @@ public final class ClusterMetricHistory {
                         .anyMatch(known -> known.id().equals(metric));
     }
 
-    void trim(Instant now) {
+    public void trim(Instant now) {
         Instant before = now.minus(KEPT);
         readings.values().removeIf(curve -> curve.points().lastKey() < before.getEpochSecond());
         Stream.concat(inForce.values().stream(), readings.values().stream()).forEach(curve -> curve.trim(before, now));
@@ -95,7 +105,7 @@ public final class ClusterMetricHistory {
      * Returns a cluster's past and forecast values of price, carbon and power, and of every other metric that comes
      * from the {@code readings} topic.
      */
-    List<MetricCurve> of(ClusterProfile profile, Instant now) {
+    public List<MetricCurve> of(ClusterProfile profile, Instant now) {
         List<MetricCurve> curves = new ArrayList<>();
         profile.at(now).facts().forEach((metric, fact) -> {
             Double value = fact.value();
@@ -120,7 +130,7 @@ public final class ClusterMetricHistory {
     }
 
     /** Returns a copy of the values that a cluster had before now, in the unit of its present value. */
-    NavigableMap<Long, Double> past(ClusterProfile profile, String metric, Fact fact, Instant now) {
+    public NavigableMap<Long, Double> past(ClusterProfile profile, String metric, Fact fact, Instant now) {
         NavigableMap<Long, Double> past = new TreeMap<>();
         Optional.ofNullable(inForce.get(new Key(profile.cluster(), metric)))
                 .filter(curve -> curve.unit().equals(fact.unit()))

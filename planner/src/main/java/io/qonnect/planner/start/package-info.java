@@ -1,0 +1,5 @@
+/** Chooses the cluster and the start of Jobs that may wait. */
+@NullMarked
+package io.qonnect.planner.start;
+
+import org.jspecify.annotations.NullMarked;
