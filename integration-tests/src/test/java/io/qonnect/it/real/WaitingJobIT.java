@@ -51,7 +51,7 @@ class WaitingJobIT {
             assertThat(real.run("explain", "night")).contains("Waiting saves 90");
             assertThat(real.run("doctor")).doesNotContain("night");
             real.federation().startLead("lead-2", Distribution.find());
-            real.federation().lead(1).kill();
+            real.federation().real().pod("lead-1").kill();
             assertThat(Instant.parse(awaitRuns(real, "x")
                             .at("/metadata/creationTimestamp")
                             .asText()))
