@@ -205,6 +205,7 @@ paths:
       parameters:
       - {name: by, in: query, description: "other rows: `namespace`, or `month` for each calendar month and namespace", schema: {type: string, enum: [application, namespace, month]}}
       - $ref: "#/components/parameters/since"
+      - {name: ratesOfMonth, in: query, description: "take the rates per month from up to 30 days, also with `since`", schema: {type: boolean}}
       - $ref: "#/components/parameters/namespace"
       responses:
         "200":

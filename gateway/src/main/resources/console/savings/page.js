@@ -18,9 +18,9 @@ import { basisOf, NEEDS_A_DAY, soundRate } from './rate.js';
 const ALL_MONTHS = '35d';
 
 export function SavingsPage() {
-  const query = { since: usePeriod(), namespace: useParameter('namespace') || null };
+  const query = { since: usePeriod(), ratesOfMonth: 'true', namespace: useParameter('namespace') || null };
   const resource = useResource(
-    withQuery('/savings', { ...query, ratesOfMonth: 'true', limit: 50, after: useParameter('after') || null }),
+    withQuery('/savings', { ...query, limit: 50, after: useParameter('after') || null }),
     never,
   );
   return html`
@@ -32,7 +32,7 @@ export function SavingsPage() {
     <${Loaded} resource=${resource}>${(/** @type {Api.SavingsReport} */ savings) => html`<${Content} savings=${savings} query=${query} />`}<//>`;
 }
 
-/** @typedef {{since: string, namespace: string | null}} Query */
+/** @typedef {{since: string, ratesOfMonth: string, namespace: string | null}} Query */
 
 /** @param {{query: Query, by?: string}} props */
 const Download = ({ query, by }) => html`
