@@ -18,6 +18,7 @@ import io.qonnect.cli.served.CommandRequest;
 import io.qonnect.cli.served.ServedCommands;
 import io.qonnect.client.RequestFailed;
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.connections.kafka.WrongProtocolDetector;
 import io.qonnect.kb.problem.SafeText;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -60,14 +61,19 @@ public final class CommandExecutor {
         try {
             return executor.execute(out, err, args);
         } catch (OutOfMemoryError e) {
-            long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
-            executor.printFault(
-                    err,
-                    "Out of memory: " + mebibytes + " MiB of heap are not enough. Run the command again with more:"
-                            + " QONNECT_JAVA_OPTIONS=-Xmx2g");
+            executor.printFault(err, describe(e));
             err.flush();
             return ExitCode.UNKNOWN;
         }
+    }
+
+    private static String describe(OutOfMemoryError error) {
+        long mebibytes = Runtime.getRuntime().maxMemory() >> 20;
+        String cause = WrongProtocolDetector.isFromReadingAnAnswer(error)
+                ? "An answer from Kafka's address does not fit in " + mebibytes + " MiB of heap. Most likely the server"
+                        + " is not a Kafka broker: check the host and the port. Otherwise, run the command again with more:"
+                : "Out of memory: " + mebibytes + " MiB of heap are not enough. Run the command again with more:";
+        return cause + " QONNECT_JAVA_OPTIONS=-Xmx2g";
     }
 
     /**

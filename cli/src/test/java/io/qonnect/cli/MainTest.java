@@ -134,6 +134,25 @@ class MainTest {
                 .matches("Out of memory: \\d+ MiB of heap are not enough.* QONNECT_JAVA_OPTIONS=-Xmx2g\n");
     }
 
+    /** The frames are those with which Kafka's client fails when a web server answers it. */
+    @Test
+    void suspectsTheAddressWhenAnAnswerDoesNotFitInMemory() {
+        StringWriter readsKafka = new StringWriter() {
+            @Override
+            public void write(String text, int from, int length) {
+                OutOfMemoryError full = new OutOfMemoryError("Java heap space");
+                full.setStackTrace(new StackTraceElement[] {
+                    new StackTraceElement("java.nio.ByteBuffer", "allocate", null, 0),
+                    new StackTraceElement("org.apache.kafka.common.network.NetworkReceive", "readFrom", null, 0)
+                });
+                throw full;
+            }
+        };
+        assertThat(Main.run(new PrintWriter(readsKafka), new PrintWriter(err), "--version"))
+                .isEqualTo(ExitCode.UNKNOWN);
+        assertThat(err.toString()).contains("is not a Kafka broker").contains("QONNECT_JAVA_OPTIONS=-Xmx2g");
+    }
+
     @Test
     void listsItsExitCodes() {
         run("--help");

@@ -39,8 +39,8 @@ public record KafkaConnectionSettings(String bootstrapServers, Map<String, Strin
     }
 
     /**
-     * Reads the connection settings from environment variables. If a broker answers, this also checks whether it
-     * expects TLS.
+     * Reads the connection settings from environment variables. If a server answers, this also checks that the
+     * server speaks the protocol that the settings name.
      *
      * @param fileSetting the variable or option with which the user has named the file, for the problems
      * @param timeout how long to wait for a token server that does not answer
@@ -59,7 +59,7 @@ public record KafkaConnectionSettings(String bootstrapServers, Map<String, Strin
                 : new KafkaConnectionSettings(
                         servers, KafkaClientConfigReader.read(fileSetting, file, timeout, problems));
         if (problems.size() == before) {
-            TlsDetector.problem(access).ifPresent(problems::add);
+            WrongProtocolDetector.problem(access).ifPresent(problems::add);
         }
         return access;
     }
