@@ -37,6 +37,7 @@ class ForeseenMovesTest {
                     .filter(move -> move.at().isBefore(end))
                     .forEach(move -> foreseen.add(text(move.component(), move.to(), move.at())));
             later.moves(key).stream()
+                    .filter(move -> move.from() != null) // the start of a Job that has waited is no move
                     .filter(move -> move.at().isAfter(now))
                     .forEach(move -> made.add(text(move.component(), move.to(), move.at())));
         }
