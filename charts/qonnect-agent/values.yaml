@@ -30,12 +30,12 @@ mover:
 # HOST:PORT near those whom this cluster serves, such as their router: what a connection takes is the cluster's latency.
 latencyTo: ""
 
-# How long a volume claim with data is kept when QONNECT would delete it, such as 24h. An application that uses the claim's name
-# in that time gets the data back. Empty: claims are deleted at once.
+# How long a PersistentVolumeClaim (PVC) with data is kept when QONNECT would delete it, such as 24h. An application that uses the PVC's name
+# in that time gets the data back. Empty: PVCs are deleted at once.
 claimRetention: ""
 
-# How long the API server may be silent, while the agent is heard, before components fail over, such as 15m. Pods serve on while K3s
-# restarts or a control plane is upgraded. Empty: a silent API server counts like a silent agent.
+# How long the API server may fail to answer, while the agent sends heartbeats, before components fail over, such as 15m. Pods serve on while K3s
+# restarts or a control plane is upgraded. Empty: an API server that does not answer counts like missing heartbeats.
 apiPatience: ""
 
 # For a site on a metered line: the interval of heartbeats, fetches and probes, up to 2m, such as 60s. Commands still arrive at once.
@@ -54,7 +54,7 @@ map:
 # How this cluster is connected with the others, as it joined (`--connectivity`, `--expose`).
 connectivity:
   # values, service, istio, istio-multicluster or mcs. Any but values gives the agent the driver's rights, and opens its probe
-  # port, which answers with the name of the cluster: the other agents measure their way to it.
+  # port, which answers with the name of the cluster: the other agents measure their network path to it.
   driver: values
   # nodes or load-balancer: how clusters of other networks reach the probe port. Empty: by the pod's address alone.
   expose: ""

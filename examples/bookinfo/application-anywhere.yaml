@@ -1,4 +1,4 @@
-# The same for few clusters: only ratings is bound to a tier, everything else may run wherever the wish is met best.
+# The same for few clusters: only ratings is bound to a tier, everything else may run wherever it scores best.
 apiVersion: qonnect.io/v1alpha1
 kind: Application
 metadata:

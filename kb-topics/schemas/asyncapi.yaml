@@ -47,7 +47,7 @@ channels:
         payload: {$ref: reading.schema.json}
   placements:
     address: qonnect.placements.v1
-    description: Where each component runs. The topic is compacted; of two records with one key, keep that with the higher stamp.
+    description: Where each component runs. The topic is compacted; of two records with one key, keep the one whose `stamp` is higher.
     messages:
       placement:
         summary: The copies of a component. A record without a value says that no copy is left.

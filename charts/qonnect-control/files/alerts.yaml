@@ -14,8 +14,8 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: Most clusters are silent, so nothing is replaced.
-          description: Look for what the clusters share, such as their way to Kafka. If they are gone, run qonnect resume.
+          summary: Most clusters are not responding, so nothing is replaced.
+          description: Look for what the clusters share, such as their network path to Kafka. If they are gone, run qonnect resume.
       - alert: QonnectClusterLost
         # a cluster that is nothing but a site may be offline for days, and is left to QonnectSitesOffline
         expr: max by (cluster) (qonnect_cluster_state{state="Lost"} and on (instance) qonnect_lead_leader == 1) == 1 unless on (cluster) qonnect_cluster_site
@@ -51,7 +51,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.component }} of {{ $labels.application }} serves in part, or its cluster is silent."
+          summary: "{{ $labels.component }} of {{ $labels.application }} serves in part, or its cluster is not responding."
           description: "Run qonnect describe app {{ $labels.application }}."
       - alert: QonnectTooFewCopies
         expr: max by (application, component) (qonnect_component_unhealthy{cause="CopiesMissing"} and on (instance) qonnect_lead_leader == 1)
@@ -83,7 +83,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.component }} of {{ $labels.application }} does not run as wished."
+          summary: "{{ $labels.component }} of {{ $labels.application }} does not run as specified."
           description: "Run qonnect describe app {{ $labels.application }}."
       - alert: QonnectSourceSilent
         expr: max by (source, metric) (qonnect_source_silent > 0)

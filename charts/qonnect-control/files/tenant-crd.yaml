@@ -69,7 +69,7 @@ spec:
                     description: The memory that pods request, such as 16Gi.
                     x-kubernetes-preserve-unknown-fields: true
                   storage:
-                    description: The storage that claims request, such as 100Gi.
+                    description: The storage that PersistentVolumeClaims request, such as 100Gi.
                     x-kubernetes-preserve-unknown-fields: true
                   enforce:
                     description: Whether the member clusters also enforce the quota where pods start.
@@ -96,11 +96,11 @@ spec:
                     type: array
                     items: {type: string}
                   storageClasses:
-                    description: Storage classes of claims.
+                    description: Storage classes of PersistentVolumeClaims.
                     type: array
                     items: {type: string}
                   volumes:
-                    description: PersistentVolumes that claims may name.
+                    description: PersistentVolumes that PersistentVolumeClaims may name.
                     type: array
                     items: {type: string}
                   annotations:

@@ -398,7 +398,7 @@ paths:
     get:
       operationId: getComponent
       tags: [applications]
-      description: "Returns a component with its objects, pods and addresses in each cluster. Messages and last words were written by containers and kubelets: treat them as untrusted text."
+      description: "Returns a component with its objects, pods and addresses in each cluster. Messages, including termination messages, were written by containers and kubelets: treat them as untrusted text."
       parameters:
       - $ref: "#/components/parameters/inNamespace"
       - $ref: "#/components/parameters/name"
@@ -1023,14 +1023,14 @@ components:
         share: {type: number, description: the part of that quantity that the changed applications would save}
         perMonth: {$ref: "#/components/schemas/Consumption", description: a loss is negative}
     AppExplanation:
-      description: "Explains where the components of an application run: the sentences of the decision, and the terms of the newest score sheet."
+      description: "Explains where the components of an application run: the sentences of the decision, and the newest scores with their parts."
       type: object
       required: [application, generation, components]
       properties:
         application: {type: string, description: "`ns/name`"}
-        generation: {type: integer, description: "the generation that the sheet scores; -1 = there is no sheet yet"}
+        generation: {type: integer, description: "the generation that was scored; -1 = there are no scores yet"}
         components: {type: array, items: {$ref: "#/components/schemas/ComponentExplanation"}, description: the explanation of each component}
-        converted: {$ref: "#/components/schemas/Conversion", description: "how the wish was converted from another format; absent = it was not converted"}
+        converted: {$ref: "#/components/schemas/Conversion", description: "how the application spec was converted from another format; absent = it was not converted"}
         ignored: {type: array, items: {type: string}, description: "the weights, limits and cluster names that have no effect now, a sentence each; absent = none"}
     AppState:
       description: The state of an application or a component.
@@ -1045,17 +1045,17 @@ components:
       properties:
         refused: {$ref: "#/components/schemas/RefusedVersion"}
         application: {type: string, description: "`ns/name`"}
-        generation: {type: integer, description: generation of the newest accepted wish}
+        generation: {type: integer, description: generation of the newest accepted application spec}
         state: {$ref: "#/components/schemas/AppState", description: the summary}
         health: {$ref: "#/components/schemas/Health"}
         activity: {$ref: "#/components/schemas/Activity"}
-        components: {type: integer, description: number of components in the wish}
+        components: {type: integer, description: number of components in the application spec}
         serving: {type: integer, description: number of components that serve or have finished their work; those that are NotAvailable do not count}
         clusters: {type: object, additionalProperties: {type: string}, description: the cluster that is to serve each component}
         weights: {type: object, additionalProperties: {type: number}, description: weights of the objectives}
         algorithm: {type: string, description: the ranking method; absent when deleted}
         decidedAt: {type: string, format: date-time, description: "time of the last decision, by the lead's clock; absent = never"}
-        stamp: {type: string, description: "stamp of the last decision; absent = none"}
+        stamp: {type: string, description: "`epoch.seq` of the last decision; absent = none"}
         troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
         undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
         labels: {type: object, additionalProperties: {type: string}, description: "its `metadata.labels`; absent = none"}
@@ -1082,17 +1082,17 @@ components:
       required: [application, generation, state, components, serving, clusters, weights, health, activity]
       properties:
         application: {type: string, description: "`ns/name`"}
-        generation: {type: integer, description: generation of the newest accepted wish}
+        generation: {type: integer, description: generation of the newest accepted application spec}
         state: {$ref: "#/components/schemas/AppState", description: the summary}
         health: {$ref: "#/components/schemas/Health"}
         activity: {$ref: "#/components/schemas/Activity"}
-        components: {type: integer, description: number of components in the wish}
+        components: {type: integer, description: number of components in the application spec}
         serving: {type: integer, description: number of components that serve or have finished their work; those that are NotAvailable do not count}
         clusters: {type: object, additionalProperties: {type: string}, description: the cluster that is to serve each component}
         weights: {type: object, additionalProperties: {type: number}, description: weights of the objectives}
         algorithm: {type: string, description: the ranking method; absent when deleted}
         decidedAt: {type: string, format: date-time, description: "time of the last decision, by the lead's clock; absent = never"}
-        stamp: {type: string, description: "stamp of the last decision; absent = none"}
+        stamp: {type: string, description: "`epoch.seq` of the last decision; absent = none"}
         troubles: {type: array, items: {type: string}, description: "present problems of its components and calls; empty = none are known"}
         undoneWork: {type: array, items: {$ref: "#/components/schemas/UndoneWork"}, description: "work that its components fail to do, whatever their states are; absent = none is known"}
         risks: {type: array, items: {$ref: "#/components/schemas/PlacementRisk"}, description: "data or protection that its components lack, or would lose in a failover; absent = none are known"}
@@ -1157,7 +1157,7 @@ components:
         cluster: {type: string, description: name of the cluster}
         total: {type: number, description: "0 (worst) to 1 (best)"}
         tierRank: {type: integer, description: "position of its tier in the component's ordered tiers, from 0; 0 when any tier will do"}
-        terms: {type: array, items: {$ref: "#/components/schemas/Term"}, description: "all terms for the best, the present and the nearest ones; empty for the rest (byte budget)"}
+        terms: {type: array, items: {$ref: "#/components/schemas/Term"}, description: "the parts of the score, for the best, the present and the nearest clusters; empty for the rest, to save space"}
         broken: {type: integer, description: how many of the Preferred limits it does not keep}
     Capacity:
       description: "Capacity of the ready, schedulable nodes of a cluster: totals, and the free amounts on a single node."
@@ -1192,7 +1192,7 @@ components:
         reserved: {$ref: "#/components/schemas/ReservedShare"}
         values: {type: object, additionalProperties: {$ref: "#/components/schemas/ShownValue"}, description: "the known ones of price, power and carbon, by metric"}
         label: {type: string, description: "the word to show: `Lost`, `Silent`, or else the state"}
-        silentSince: {type: string, format: date-time, description: "when a silent cluster last showed that it works; absent = it is not silent"}
+        silentSince: {type: string, format: date-time, description: "when a cluster that is not responding last showed that it works; absent = it responds"}
         applications: {type: integer, description: "only in the overview: the number of applications with a copy in it"}
         down: {type: integer, description: "only in the overview: the number of components in it that have stopped serving"}
         degraded: {type: integer, description: "only in the overview: the number of other components in it whose health needs attention"}
@@ -1343,7 +1343,7 @@ components:
         lastReport: {type: string, format: date-time, description: "time of the agent's last report; absent = never"}
         pools: {type: array, items: {$ref: "#/components/schemas/NodePool"}, description: "the kinds of nodes; absent = all nodes are alike"}
         label: {type: string, description: "the word to show: `Lost`, `Silent`, or else the state"}
-        silentSince: {type: string, format: date-time, description: "when a silent cluster last showed that it works; absent = it is not silent"}
+        silentSince: {type: string, format: date-time, description: "when a cluster that is not responding last showed that it works; absent = it responds"}
         ignored: {type: array, items: {type: string}, description: "the readings that declared values hide, a sentence each; absent = none"}
     ComponentCall:
       description: The calls of a component to a Service.
@@ -1357,7 +1357,7 @@ components:
         fromClusters: {type: array, items: {type: string}, description: "the sites whose calls fare alike; `fromCluster` and `toCluster` are those of the first. Absent = one copy calls"}
         toCluster: {type: string, description: "absent = no copy answers, or the user may not view the Service"}
         state: {$ref: "#/components/schemas/CallState"}
-        detail: {type: string, description: "the way that the calls take, or what is in their way"}
+        detail: {type: string, description: "the network path that the calls take, or what blocks them"}
     ComponentDetail:
       description: A component with all that its page shows.
       type: object
@@ -1374,8 +1374,8 @@ components:
         component: {type: string}
         cluster: {type: string}
         state: {$ref: "#/components/schemas/CopyState"}
-        knowledge: {enum: [Current, Outdated, NoReport, OldAgent], description: "`Outdated` = the cluster is silent or lost; `OldAgent` = its agent reports neither objects nor pods"}
-        lastHeard: {type: string, format: date-time, description: "when the cluster last showed that it works; absent = it is not silent"}
+        knowledge: {enum: [Current, Outdated, NoReport, OldAgent], description: "`Outdated` = the cluster is not responding or is lost; `OldAgent` = its agent reports neither objects nor pods"}
+        lastHeard: {type: string, format: date-time, description: "when the cluster last showed that it works; absent = it responds"}
         addresses: {type: array, items: {$ref: "#/components/schemas/PublicAddress"}}
         objects: {type: array, items: {$ref: "#/components/schemas/ObjectReport"}, description: "at most 20, troubled ones first"}
         pods: {type: array, items: {$ref: "#/components/schemas/PodStatus"}, description: "at most 10, troubled ones first"}
@@ -1432,7 +1432,7 @@ components:
         component: {type: string, description: name of the component}
         cluster: {type: string, description: "the cluster of the last placement; empty = none"}
         why: {type: array, items: {type: string}, description: "the reasons, the most important first"}
-        scores: {$ref: "#/components/schemas/ComponentScores", description: "all terms of the sheet; absent = the sheet has none"}
+        scores: {$ref: "#/components/schemas/ComponentScores", description: "the newest scores with their parts; absent = there are none"}
         now: {type: array, items: {type: string}, description: "present problems, from the reports of the clusters; empty = none are known"}
         slots: {type: array, items: {$ref: "#/components/schemas/SlotExplanation"}, description: "the numbered slots of a spread component, whose `why` has only what holds for them all"}
         sites: {type: integer, description: "the number of sites of a component with `clusters: All`. Its `scores` have no candidates, and count the clusters without a copy by reason"}
@@ -1454,7 +1454,7 @@ components:
         feasible: {type: integer, description: "how many clusters are feasible, listed or not"}
         reasons: {type: object, additionalProperties: {type: integer}, description: "number of rejected clusters by `Rejection#code()`"}
         rejections: {type: array, items: {$ref: "#/components/schemas/Rejection"}, description: "the rejected ones worth naming: each cluster it is on now, then the nearest; at most 8"}
-        offers: {$ref: "#/components/schemas/Offers", description: "the only moves for a better score that may be made; absent = the lead judges them by the terms"}
+        offers: {$ref: "#/components/schemas/Offers", description: "the only moves for a better score that may be made; absent = the lead judges them by the scores"}
         slotOffers: {type: array, items: {$ref: "#/components/schemas/Offers"}, description: "for a spread component, the offers from the cluster of each numbered slot that is not moving"}
         forecast: {type: object, additionalProperties: true, description: "for Jobs with a deadline, the expected values from which the lead chooses the start"}
     ComponentStatus:
@@ -1468,7 +1468,7 @@ components:
         health: {$ref: "#/components/schemas/Health"}
         activity: {$ref: "#/components/schemas/Activity"}
         cluster: {type: string, description: "the cluster where it serves; absent = none"}
-        generation: {type: integer, description: generation of the newest wish}
+        generation: {type: integer, description: generation of the newest application spec}
         copies: {type: array, items: {$ref: "#/components/schemas/CopyStatus"}, description: "its copies, ordered by cluster"}
         pending: {type: string, description: why no cluster can take it; absent when one can}
         why: {type: string, description: "why its cluster was chosen; absent = it has none"}
@@ -1518,7 +1518,7 @@ components:
         copySeconds: {type: integer, description: the part of the pause in which data was copied}
         predictedPauseSeconds: {type: integer, description: the prediction just before the stop}
     OldClaims:
-      description: The claims that a move with data has left in a cluster.
+      description: The PersistentVolumeClaims that a move with data has left in a cluster.
       type: object
       required: [cluster, until]
       properties:
@@ -1546,7 +1546,7 @@ components:
         from: {type: string, description: apiVersion of the other format}
         notes: {type: array, items: {type: string}, description: "changes, one sentence each"}
     CopyCondition:
-      description: "Condition of a copy at its stamp, as the agent sees it."
+      description: "Condition of a copy after the decision that last changed it, as the agent sees it."
       enum: [Progressing, Available, Failed, Blocked, Fenced, Gone, UNKNOWN]
     CopyState:
       description: "State of a copy, with the states that can follow. An exclusive copy that its watchdog has stopped returns to Preparing from any state."
@@ -1558,9 +1558,9 @@ components:
       properties:
         cluster: {type: string, description: "the copy's cluster"}
         state: {$ref: "#/components/schemas/CopyState", description: the state that the lead decided}
-        seen: {$ref: "#/components/schemas/CopyCondition", description: "the agent's condition for the copy at its stamp or a higher one; absent = not reported yet"}
+        seen: {$ref: "#/components/schemas/CopyCondition", description: "the agent's condition for the copy, after the decision in `stamp` or a later one; absent = not reported yet"}
         ready: {type: string, description: "ready and wanted pods, such as `1/1`; `-` when nothing is reported"}
-        generation: {type: integer, description: generation of the wish that it runs}
+        generation: {type: integer, description: generation of the application spec that it runs}
         stamp: {type: string, description: "`epoch.seq`"}
         replicas: {type: integer, description: wanted replicas}
         reason: {type: string, description: "reason of its state, and the agent's message"}
@@ -1687,7 +1687,7 @@ components:
         until: {type: string, format: date-time, description: "absent = the stay goes on"}
         cause: {type: string, description: "why the component came, such as `BetterOffer`; absent = not known"}
         why: {type: string, description: "the reason for the cluster; empty = not known"}
-        lost: {type: boolean, description: whether the stay ended because the cluster fell silent}
+        lost: {type: boolean, description: whether the component left because the cluster stopped responding}
         served: {type: string, format: date-time, description: "when the component began to serve there; absent = not yet, or not known"}
         foreseen: {type: boolean, description: whether the stay has not begun yet}
         points: {type: array, items: {type: array, items: {type: number}}, description: "pairs of seconds since 1970 and a value, which holds until the next pair"}
@@ -1804,7 +1804,7 @@ components:
               component: {type: string}
               since: {type: string, format: date-time}
               why: {type: string}
-              inDoubt: {type: boolean, description: "the component may still serve, because its cluster is only silent"}
+              inDoubt: {type: boolean, description: "the component may still serve, because its cluster has only stopped responding"}
         recovered: {type: integer, description: how many components serve again in other clusters}
         longestWaitSeconds: {type: number, description: the longest time for which one of those was down}
         options: {type: array, items: {type: string}, description: "the ways out, if the action names several"}
@@ -1985,7 +1985,7 @@ components:
       required: [cluster, state, silentSince, clusterBack, title, summary, downCount, recoveredCount, down, recovered, actions, together]
       properties:
         cluster: {type: string}
-        state: {enum: [Ongoing, Unconfirmed, Ended], description: "components are down; the cluster is silent and does not count as lost; nothing is down any more"}
+        state: {enum: [Ongoing, Unconfirmed, Ended], description: "components are down; the cluster is not responding, but does not count as lost; nothing is down any more"}
         silentSince: {type: string, format: date-time, description: when the cluster was last heard}
         ended: {type: string, format: date-time, description: "when the last component served again; absent = some component is down or in doubt"}
         clusterBack: {type: boolean, description: whether its clusters work again}
@@ -1998,7 +1998,7 @@ components:
         down: {type: array, items: {$ref: "#/components/schemas/IncidentDown"}}
         recovered: {type: array, items: {$ref: "#/components/schemas/IncidentRecovered"}, description: the longest wait first}
         actions: {type: array, items: {$ref: "#/components/schemas/IncidentAction"}, description: "what helps, the action that helps most components first"}
-        together: {type: array, items: {type: string}, description: "the other clusters of the incident, which fell silent within 10 s of the first"}
+        together: {type: array, items: {type: string}, description: "the other clusters of the incident, which stopped responding within 10 s of the first"}
     IncidentAction:
       description: Something that an operator can do.
       type: object
@@ -2034,7 +2034,7 @@ components:
         component: {type: string}
         cluster: {type: string, description: where it served again}
         at: {type: string, format: date-time, description: when it served again}
-        waitedSeconds: {type: number, description: "how long users waited, from when the lost cluster fell silent"}
+        waitedSeconds: {type: number, description: "how long users waited, from when the lost cluster stopped responding"}
     JoinReply:
       type: object
       required: [cluster]
@@ -2060,7 +2060,7 @@ components:
         cause: {type: string, description: "such as `ClusterLost`, `BetterOffer` or `WishChanged`; `Unknown` for old moves"}
         why: {type: string}
         arrived: {type: string, format: date-time, description: "when the new copy served; absent = not yet, or never"}
-        downSince: {type: string, format: date-time, description: "since when no copy served, which for a lost cluster is when it fell silent; absent = users did not wait, or that is not recorded"}
+        downSince: {type: string, format: date-time, description: "since when no copy served, which for a lost cluster is when it stopped responding; absent = users did not wait, or that is not recorded"}
         waitedSeconds: {type: number, description: "how long users waited; absent = they did not, still do, or that is not recorded"}
     MoveGroup:
       description: "Moves that followed each other closely, for one cause."
@@ -2266,8 +2266,8 @@ components:
         generation: {type: integer, description: "the one in force, for `If-Match`; absent = the application was never published"}
         places: {type: array, items: {$ref: "#/components/schemas/Place"}, description: the present and the future cluster of each component}
         explanation: {$ref: "#/components/schemas/AppExplanation", description: the reasons; absent for a deletion}
-        deletions: {type: array, items: {$ref: "#/components/schemas/Deletion"}, description: "the objects that would be deleted, claims first"}
-        destroyedClaims: {type: array, items: {type: string}, description: the volume claims that would be deleted with their data}
+        deletions: {type: array, items: {$ref: "#/components/schemas/Deletion"}, description: "the objects that would be deleted, PersistentVolumeClaims first"}
+        destroyedClaims: {type: array, items: {type: string}, description: the PersistentVolumeClaims that would be deleted with their data}
         endedCalls: {type: array, items: {type: string}, description: the calls that would no longer be linked}
         replacements: {type: array, items: {type: string}, description: the objects that would be deleted and created again}
         unlinked: {type: array, items: {type: string}, description: the calls that cannot be linked}
@@ -2302,7 +2302,7 @@ components:
         terms: {type: array, items: {$ref: "#/components/schemas/Points"}}
         why: {type: string, description: "why the component runs there, or why not"}
     Ranking:
-      description: "Every cluster as a place for one component, scored now. Unlike a score sheet, it leaves out no cluster and no term."
+      description: "Every cluster as a place for one component, scored now. Unlike the stored scores, it leaves out no cluster and no part of a score."
       type: object
       required: [algorithm, gainNeeded, candidates, rejected, ruledOut]
       properties:
@@ -2322,7 +2322,7 @@ components:
         topic: {type: string}
         offset: {type: integer}
         application: {type: string, description: "absent = the change is not about one"}
-        generation: {type: integer, description: "that of the application once Intake has accepted the change; absent = Intake has not answered yet"}
+        generation: {type: integer, description: "that of the application once QONNECT has accepted the change; absent = validation has not answered yet"}
         warnings: {type: array, items: {type: string}, description: "what the command line prints for the same change; absent = none"}
     RejectedCluster:
       type: object
@@ -2614,7 +2614,7 @@ components:
         cause: {type: string, description: "absent = not known"}
         why: {type: string, description: "empty = not known"}
         served: {type: string, format: date-time, description: "when the component began to serve there; absent = not yet, never, or not known"}
-        lost: {type: boolean, description: "whether the stay ended because the cluster was lost; `until` is then when it fell silent"}
+        lost: {type: boolean, description: "whether the stay ended because the cluster was lost; `until` is then when it stopped responding"}
     Step:
       description: A value from a time on.
       type: object
@@ -2700,7 +2700,7 @@ components:
         factor: {type: number, description: by how much the present value and its forecast are multiplied}
         value: {type: string, description: "the new value with its unit, such as `0.20 EUR/h`"}
     Version:
-      description: "An accepted wish of an application, without its content."
+      description: "An accepted version of an application, without its content."
       type: object
       required: [generation, deleted]
       properties:
@@ -2750,7 +2750,7 @@ components:
       description: "Changes that are imagined to happen now, all at once. A list that is left out is empty."
       type: object
       properties:
-        lost: {type: array, items: {type: string}, description: clusters that fall silent and do not return}
+        lost: {type: array, items: {type: string}, description: clusters that stop sending heartbeats and do not return}
         drained: {type: array, items: {type: string}, description: clusters that an operator drains}
         cordoned: {type: array, items: {type: string}, description: clusters that take nothing new}
         values: {type: array, items: {$ref: "#/components/schemas/ValueChange"}}

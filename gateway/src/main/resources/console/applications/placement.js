@@ -69,7 +69,7 @@ const CALLS = [
     },
     'wide',
   ],
-  ['Way', ({ detail }) => (detail ? html`<span class="muted">${detail}</span>` : NONE), 'wide'],
+  ['Path', ({ detail }) => (detail ? html`<span class="muted">${detail}</span>` : NONE), 'wide'],
 ];
 
 /** @param {{detail: Api.ApplicationDetail}} props */

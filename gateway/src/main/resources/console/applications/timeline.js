@@ -83,7 +83,7 @@ export function Timeline(props) {
   /** @param {(typeof outages)[number]} outage */
   const gap = ({ component, cluster, from, until, row }) => {
     const length = span(((until ? Date.parse(until) : now) - Date.parse(from)) / 1000);
-    const text = `${component} ${until ? 'was' : 'has been'} down for ${length}: ${cluster} fell silent at ${moment(from)}`;
+    const text = `${component} ${until ? 'was' : 'has been'} down for ${length}: ${cluster} stopped responding at ${moment(from)}`;
     return html`<div class="outage row-${row}" role="img" style=${extent(from, until)} aria-label=${text} title=${text}><span>Down ${length}</span></div>`;
   };
   /** @param {(typeof stays)[number]} stay */
@@ -118,7 +118,7 @@ const Reason = ({ stay: { component, cluster, from, until, cause, why, lost }, n
     <p>
       <strong>${component} on <${ClusterLink} name=${cluster} /></strong>
       ${from && html`<span class="muted"> from ${moment(from)}, for ${span(((until ? Date.parse(until) : now) - Date.parse(from)) / 1000)}</span>`}
-      ${lost && html`<span class="muted">, until the cluster fell silent</span>`}
+      ${lost && html`<span class="muted">, until the cluster was lost</span>`}
       ${cause && html` <span class="chip">${causeName(cause)}</span>`}
     </p>
     <p><${Sentence} text=${capital(why ?? '') || 'The reason is no longer known.'} /></p>

@@ -83,7 +83,7 @@ function Content({ card: { cluster, tier, region, state, reason, reserved, silen
         html`<div class="meters"><${Meter} label="CPU" share=${reserved.cpu} /><${Meter} label="Memory" share=${reserved.memory} /></div>`,
       ],
       silentSince
-        ? ['Silent since', html`<${Time} at=${silentSince} />`]
+        ? ['No response since', html`<${Time} at=${silentSince} />`]
         : ['Last report', html`<${Age} at=${status.lastReport} />`],
     ]} />
     ${state === 'Revoked' ? html`<${SentSecrets} cluster=${cluster} />` : html`<${Curves} cluster=${cluster} facts=${status.facts} />`}

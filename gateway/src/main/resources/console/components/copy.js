@@ -83,7 +83,7 @@ function Pod({ pod: { name, state, condition, ready, restarts, node, created, me
         ${exit?.at && html` · last failed <${Age} at=${exit.at} />`}
       </p>
       ${message && html`<p>${capital(message)}</p>`}
-      ${exit?.lastWords && html`<${Code} label="Last words of ${name}">${exit.lastWords}<//>`}
+      ${exit?.lastWords && html`<${Code} label="Termination message of ${name}">${exit.lastWords}<//>`}
       ${logs && html`<${CommandLine} line=${logs} label="the command for the log of ${name}" />`}
     </li>`;
 }

@@ -97,7 +97,7 @@ const Purpose = ({ overview: { applications, clusters } }) => html`
 const ResumeDialog = () => html`
   <${ChangeDialog} title="Resume failovers" verb="Resume failovers" order need="operate" request=${{ method: 'POST', path: '/resume' }}>
     <p class="muted">
-      The silent clusters then count as lost, and their components start elsewhere. If the clusters still run, those
-      components run twice until the clusters report again.
+      Clusters that do not respond then count as lost, and their components start elsewhere. If the clusters still run,
+      those components run twice until the clusters report again.
     </p>
   <//>`;

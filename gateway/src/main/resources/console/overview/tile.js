@@ -38,7 +38,7 @@ const Harm = ({ card: { down, degraded, silentSince } }) =>
     <p class="harm small">
       ${down > 0 && html`<strong class="bad">${number(down)} down</strong>`}
       ${degraded > 0 && html`<strong class="warning">${number(degraded)} degraded</strong>`}
-      ${silentSince && html`<span class="muted">silent since ${moment(silentSince)}</span>`}
+      ${silentSince && html`<span class="muted">no response since ${moment(silentSince)}</span>`}
     </p>`;
 
 /**

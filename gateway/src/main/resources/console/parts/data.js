@@ -17,6 +17,6 @@ export function DataFacts({ status: { component, data, pending } }) {
     ${snapshotFailure && html`<p class="small prose">Its old snapshots cannot be deleted: ${snapshotFailure}.</p>`}
     ${oldClaims.map(
       ({ cluster, until }) =>
-        html`<p class="muted small">Its old claims in ${cluster} stay until ${new Date(until).toLocaleString()}.</p>`,
+        html`<p class="muted small">Its old PVCs in ${cluster} stay until ${new Date(until).toLocaleString()}.</p>`,
     )}`;
 }

@@ -54,7 +54,7 @@ class InitCommandTest {
     void theDryRunNamesWhatPinsEachComponent() {
         run(ExitCode.OK, "init", CHART, "--split", "--out", file());
         assertThat(run(ExitCode.OK, "publish", "-f", file(), "--dry-run=client"))
-                .contains("db (pinned by the claim data-db-*)", "web (free to move): Deployment/web, hook Job/migrate");
+                .contains("db (pinned by the PVC data-db-*)", "web (free to move): Deployment/web, hook Job/migrate");
     }
 
     @Test

@@ -46,12 +46,12 @@ public final class VolumeScanner {
         String fixed = spec.path("volumeName").asText();
         JsonNode storageClass = annotatedClass.isTextual() ? annotatedClass : spec.path("storageClassName");
         if (!fixed.isEmpty()) {
-            needs.add(volume("persistentVolume/" + fixed, "claims the volume " + SafeText.quoted(fixed)));
+            needs.add(volume("persistentVolume/" + fixed, "asks for the volume " + SafeText.quoted(fixed)));
         } else if (SpecFieldTable.isSet(spec.path("selector"))) {
-            needs.add(volume("persistentVolume/*", "claims an existing volume by a selector")
+            needs.add(volume("persistentVolume/*", "asks for an existing volume by a selector")
                     .withValue(spec.path("selector")));
         } else if ("".equals(storageClass.textValue())) {
-            needs.add(volume("persistentVolume/*", "claims any existing volume by an empty storage class"));
+            needs.add(volume("persistentVolume/*", "asks for any existing volume by an empty storage class"));
         }
     }
 
@@ -69,12 +69,12 @@ public final class VolumeScanner {
         if (!source.isEmpty()) {
             String group = source.path("apiGroup").asText();
             String kind = source.path("kind").asText() + (group.isEmpty() ? "" : "." + group);
-            needs.add(volume("dataSource/" + kind, "fills a claim from a " + SafeText.quoted(kind))
+            needs.add(volume("dataSource/" + kind, "fills a PVC from a " + SafeText.quoted(kind))
                     .withValue(source));
             needs.addNamespace(
                     source.path("namespace").asText(),
                     "dataSource " + source.path("name").asText(),
-                    "fills a claim from");
+                    "fills a PVC from");
         }
     }
 

@@ -26,7 +26,7 @@ final class ClaimPolicyReader {
                     if (!NAME.matcher(claim.key()).matches()) {
                         checks.add(claim.problem(
                                 ErrorCodes.NAME,
-                                "is not the name of a claim",
+                                "is not the name of a PVC",
                                 "a name has a-z, 0-9, '-' and '.', and may end in '*'",
                                 "Write the name of the PersistentVolumeClaim, or its beginning and '*'"));
                     }

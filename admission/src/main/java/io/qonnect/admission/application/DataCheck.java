@@ -110,7 +110,7 @@ final class DataCheck {
                     draft.at().field("data").orElse(draft.at()),
                     "is given, but " + component.name() + " has no Deployment or StatefulSet",
                     "data moves together with the pods that use it",
-                    "List the claims in the component whose pods mount them, and write data there");
+                    "List the PVCs in the component whose pods mount them, and write data there");
         }
     }
 
@@ -124,12 +124,12 @@ final class DataCheck {
                     object.at(),
                     "is " + object.id() + ", in a component with data",
                     "a move stops and guards only the pods of Deployments, StatefulSets and CronJobs",
-                    "Put it into another component, where it must not mount these claims, or do its work in an init container or a CronJob");
+                    "Put it into another component, where it must not mount these PVCs, or do its work in an init container or a CronJob");
         } else if (kind.isThirdParty() && !isHarmless(object)) {
             refuse(
                     object.at(),
                     "is " + object.id() + ", in a component with data",
-                    "its operator may create claims or pods, which a move would neither copy nor stop",
+                    "its operator may create PVCs or pods, which a move would neither copy nor stop",
                     "Put it into another component. Move an operator's database with the tools of that operator");
         }
     }

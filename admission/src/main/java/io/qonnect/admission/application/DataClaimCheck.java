@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /** Refuses the claims of a component with {@code data} that a move could not copy, or that have other users. */
 final class DataClaimCheck {
     private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
-    private static final String NEW_VOLUME = "with data, each cluster must provision a new, empty volume for the claim";
-    private static final String ONE_USER = "a move stops one component, and takes all its claims along";
+    private static final String NEW_VOLUME = "with data, each cluster must provision a new, empty volume for the PVC";
+    private static final String ONE_USER = "a move stops one component, and takes all its PVCs along";
 
     private final ValueChecks checks;
     private final ApplicationSpec spec;
@@ -55,9 +55,9 @@ final class DataClaimCheck {
         if (checks.problems().isEmpty() && usage.listed(component.name()).isEmpty()) {
             refuse(
                     draft.at().field("data").orElse(draft.at()),
-                    "is given, but " + component.name() + " has no claim",
+                    "is given, but " + component.name() + " has no PVC",
                     "data moves what is in a component's PersistentVolumeClaims and volumeClaimTemplates",
-                    "Remove data, since such a component moves without it, or list its claims");
+                    "Remove data, since such a component moves without it, or list its PVCs");
         }
     }
 
@@ -66,18 +66,18 @@ final class DataClaimCheck {
         otherUser(name, component)
                 .ifPresent(other -> refuse(
                         claim,
-                        "is the claim " + SafeText.plain(name) + ", which " + other + " lists or mounts too",
+                        "is the PVC " + SafeText.plain(name) + ", which " + other + " lists or mounts too",
                         ONE_USER,
                         "Put what mounts it into " + component.name()
-                                + ", where a backup CronJob moves with the data too, or give each a claim of its own"));
+                                + ", where a backup CronJob moves with the data too, or give each a PVC of its own"));
         Stream.concat(Stream.of(name), spec.claims().keySet().stream().filter(named -> isInstance(named, name)))
                 .filter(named -> !spec.pins(named))
                 .findFirst()
                 .ifPresent(named -> refuse(
                         claim,
-                        "is the claim " + SafeText.plain(named) + ", which spec.claims declares "
+                        "is the PVC " + SafeText.plain(named) + ", which spec.claims declares "
                                 + spec.claimPolicy(named).orElseThrow(),
-                        "all claims that a component with data lists move with it",
+                        "all PVCs that a component with data lists move with it",
                         "Declare it Pinned there, or use an ephemeral volume for data that may be lost"));
     }
 
@@ -94,7 +94,7 @@ final class DataClaimCheck {
                 .ifPresent(modes -> refuse(
                         modes,
                         "has only ReadOnlyMany",
-                        "a move writes the data into the claim",
+                        "a move writes the data into the PVC",
                         "Add ReadWriteOnce, or remove data"));
         claim.descendant("spec", "volumeName")
                 .filter(volume -> !volume.value().asText().isEmpty())
@@ -117,12 +117,12 @@ final class DataClaimCheck {
                 .forEach(source -> refuse(
                         source,
                         "is given in a component with data",
-                        "after a move the claim would be filled twice: from this source, and with the data",
+                        "after a move the PVC would be filled twice: from this source, and with the data",
                         "Remove it, or remove data"));
     }
 
     private void checkBorrowed(Manifest workload, String claim, ComponentSpec component) {
-        String found = "is " + workload.id() + ", which mounts the claim " + SafeText.plain(claim);
+        String found = "is " + workload.id() + ", which mounts the PVC " + SafeText.plain(claim);
         String asListed = usage.asListed(claim);
         Optional<String> lister = others(component)
                 .filter(other -> usage.listed(other).contains(asListed))
@@ -132,20 +132,20 @@ final class DataClaimCheck {
                     workload.at(),
                     found + " of " + lister.get(),
                     ONE_USER,
-                    "List the claim in " + component.name() + ", and mount it only there");
+                    "List the PVC in " + component.name() + ", and mount it only there");
         } else if (spec.pins(claim)) {
             refuse(
                     workload.at(),
                     found + " that no component lists",
-                    "a move copies only the claims that the component lists",
-                    "List the claim, with adopt: true if it exists already, or declare it SameEverywhere or Disposable under spec.claims");
+                    "a move copies only the PVCs that the component lists",
+                    "List the PVC, with adopt: true if it exists already, or declare it SameEverywhere or Disposable under spec.claims");
         } else if (spec.claimPolicy(claim).orElseThrow() == ClaimPolicy.Disposable) {
             otherUser(claim, component)
                     .ifPresent(other -> refuse(
                             workload.at(),
                             found + " together with " + other,
-                            "components that share a claim stay in one cluster",
-                            "Give each a claim of its own"));
+                            "components that share a PVC stay in one cluster",
+                            "Give each a PVC of its own"));
         }
     }
 

@@ -90,9 +90,9 @@ final class SpreadCheck {
                 .findFirst()
                 .ifPresent(other -> refuse(
                         at,
-                        "is given, but " + component.name() + " shares a claim with " + other,
-                        "components that share a claim stay together in the one cluster that has its data",
-                        "Put their objects into one component, or give each a claim of its own"));
+                        "is given, but " + component.name() + " shares a PVC with " + other,
+                        "components that share a PVC stay together in the one cluster that has its data",
+                        "Put their objects into one component, or give each a PVC of its own"));
     }
 
     private void checkEntry(UnresolvedComponent draft, ComponentSpec component, Spread spread) {
@@ -135,9 +135,9 @@ final class SpreadCheck {
                 .forEach(
                         claim -> refuse(
                                 object.at(),
-                                "is " + object.id() + ", which mounts the claim " + SafeText.plain(claim),
+                                "is " + object.id() + ", which mounts the PVC " + SafeText.plain(claim),
                                 why,
-                                "If the claim leads to the same data in every cluster, declare it SameEverywhere under spec.claims; otherwise remove spread"));
+                                "If the PVC leads to the same data in every cluster, declare it SameEverywhere under spec.claims; otherwise remove spread"));
     }
 
     /** Refuses work that each copy would repeat, and that is meant to be done once. */

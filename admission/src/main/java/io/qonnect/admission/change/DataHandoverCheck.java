@@ -38,8 +38,8 @@ final class DataHandoverCheck {
                 .filter(component -> guardedObjects(component).anyMatch(object::equals))
                 .findFirst()
                 .map(giver -> "Its component " + giver.name()
-                        + " has data, and hands over no claim or workload: remove data there, wait until it serves, and"
-                        + " take the object over then");
+                        + " has data, so its PVCs and workloads cannot be taken over. Remove data there, wait until it serves, and"
+                        + " then take the object over");
     }
 
     /** Returns the claims and workloads of a component with {@code data}, claims first. */
@@ -63,7 +63,7 @@ final class DataHandoverCheck {
                 ErrorCodes.CANNOT_MOVE_DATA,
                 "component " + taker,
                 "would get " + ObjectIds.kind(object) + " " + SafeText.plain(ObjectIds.name(object)) + " from " + giver,
-                "no claim or workload passes from a component that has data in the version in force",
+                "a PVC or workload cannot be taken from a component that has data in the version in force",
                 "Take two versions, and wait until each serves: remove data from " + giver
                         + ", then pass the object on and add data again. Or leave the object in " + giver);
     }

@@ -38,7 +38,7 @@ final class DataRemovalCheck {
         return Problem.atPath(
                 ErrorCodes.CANNOT_MOVE_DATA,
                 "component " + component,
-                "loses data, and also a cluster to which its data may have moved, so it could start on old or empty claims",
+                "loses data, and also a cluster to which its data may have moved, so it could start on old or empty PVCs",
                 "a version that removes data allows every cluster that the version in force allows by name",
                 "Keep data in this version, and remove it once the data has arrived. To give the data up, remove data first, and change the clusters in the next version");
     }

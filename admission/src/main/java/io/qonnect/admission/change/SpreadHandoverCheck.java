@@ -82,7 +82,7 @@ final class SpreadHandoverCheck {
                 ErrorCodes.CANNOT_BE_SPREAD,
                 "component " + taker,
                 "would get " + ObjectIds.kind(object) + " " + SafeText.plain(ObjectIds.name(object)) + " from " + giver,
-                "no workload, Service or claim passes from or to a component that has spread in this version or in the one in force",
+                "no workload, Service or PVC passes from or to a component that has spread in this version or in the one in force",
                 steps + ". Or leave the object in " + giver
                         + (ObjectIds.isClaim(object) ? "" : ", or rename it, which replaces it"));
     }

@@ -110,7 +110,7 @@ class ClaimUsageTest {
             delimiter = '|',
             value = {
                 "claims: {data: Disposible} | Disposable",
-                "claims: {'a*b': Pinned} | is not the name of a claim",
+                "claims: {'a*b': Pinned} | is not the name of a PVC",
                 "claims: [data] | spec.claims"
             })
     void refusesMalformedPolicies(String claims, String message) {

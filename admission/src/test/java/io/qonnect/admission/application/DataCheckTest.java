@@ -105,14 +105,14 @@ class DataCheckTest {
     @ValueSource(strings = {"'*': Disposable", "data-db-*: SameEverywhere", "data-db-1: Disposable"})
     void refusesOwnClaimsThatAreSaidNotToMove(String policy) {
         assertRefused(
-                "all claims that a component with data lists move",
+                "all PVCs that a component with data lists move",
                 "claims: {" + policy + "}",
                 component("db", DATA, DB));
     }
 
     @Test
     void refusesDataWithoutClaimsOrPods() {
-        assertRefused("db has no claim", "", component("db", DATA, deployment("web")));
+        assertRefused("db has no PVC", "", component("db", DATA, deployment("web")));
         assertRefused("db has no Deployment or StatefulSet", "", component("db", DATA, claim("files")));
     }
 
@@ -176,7 +176,7 @@ class DataCheckTest {
         if (accepted) {
             assertAccepted("", db);
         } else {
-            assertRefused("its operator may create claims or pods", "", db);
+            assertRefused("its operator may create PVCs or pods", "", db);
         }
     }
 

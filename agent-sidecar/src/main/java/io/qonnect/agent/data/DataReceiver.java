@@ -99,7 +99,7 @@ final class DataReceiver {
                     || names.isEmpty()
                     || !names.stream().allMatch(name -> step.layout.owns(name) && wanted.add(name))) {
                 throw new TaskStep.TaskFailed(
-                        "the source has named a snapshot that does not fit the component's claims");
+                        "the source has named a snapshot that does not fit the component's PVCs");
             }
         }
         return wanted;

@@ -31,7 +31,7 @@ record MoveObstacle(String message, boolean claimLost) {
                 .or(() -> claims.size() <= MAX_CLAIMS
                         ? Optional.empty()
                         : Optional.of(new MoveObstacle(
-                                "the component has " + claims.size() + " claims, and at most " + MAX_CLAIMS
+                                "the component has " + claims.size() + " PVCs, and at most " + MAX_CLAIMS
                                         + " can move",
                                 false)));
     }
@@ -42,7 +42,7 @@ record MoveObstacle(String message, boolean claimLost) {
                 .filter(claim -> claim.bound() && claim.deleting())
                 .findFirst()
                 .map(claim -> new MoveObstacle(
-                        "the claim " + claim.name() + " is being deleted, and its data goes when its pods stop."
+                        "the PVC " + claim.name() + " is being deleted, and its data goes when its pods stop."
                                 + " Copy the data out of a running pod, or set the reclaim policy of its volume to Retain",
                         true));
     }
@@ -52,17 +52,17 @@ record MoveObstacle(String message, boolean claimLost) {
         return expected.entrySet().stream()
                 .filter(known -> claims.stream().noneMatch(claim -> claim.uid().equals(known.getValue())))
                 .findFirst()
-                .map(known -> new MoveObstacle("the claim " + known.getKey() + " was deleted during the move", true));
+                .map(known -> new MoveObstacle("the PVC " + known.getKey() + " was deleted during the move", true));
     }
 
     private static Optional<MoveObstacle> ofForeignUser(Claim claim, Map<String, String> workloads) {
         return Optional.ofNullable(workloads.get(claim.name()))
-                .map(workload -> "the " + workload + " mounts the claim " + claim.name()
+                .map(workload -> "the " + workload + " mounts the PVC " + claim.name()
                         + ", and would stay behind with outdated data. Put it into the component, or delete it")
                 .or(() -> claim.users().stream()
                         .filter(user -> !user.own())
                         .findFirst()
-                        .map(user -> "the pod " + user.pod() + " uses the claim " + claim.name()
+                        .map(user -> "the pod " + user.pod() + " uses the PVC " + claim.name()
                                 + ", and is no part of the component"))
                 .map(message -> new MoveObstacle(message, false));
     }

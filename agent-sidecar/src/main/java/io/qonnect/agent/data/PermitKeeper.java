@@ -22,7 +22,7 @@ public final class PermitKeeper {
     static final Duration FIRST_MEASUREMENT = Duration.ofSeconds(20);
 
     private static final String WAY_OUT =
-            "To start on the claims as they are, publish a version without data, which deletes only incomplete copies";
+            "To start on the PVCs as they are, publish a version without data, which deletes only incomplete copies";
 
     private final DataCluster cluster;
     private final Command command;
@@ -79,7 +79,7 @@ public final class PermitKeeper {
         } else if (command.action() == Command.Action.Run && !record.permitted()) {
             // no pod could start, and applying a listed claim would take its mark off
             refusal = Optional.of(
-                    "the lead has asked for no permit, as a lead of an earlier release does. Let a current lead lead");
+                    "the lead has not asked for a start permit, so it is probably of an earlier release. Upgrade the leads");
         }
         if (!next.equals(stored)) {
             cluster.write(next);
@@ -168,15 +168,15 @@ public final class PermitKeeper {
                 .filter(claim -> claim.mark() == null
                         ? mayBeOutdated && claim.uid().equals(record.claims().get(claim.name()))
                         : !(restored && record.claims().containsKey(claim.name())))
-                .map(claim -> "the claim " + claim.name()
-                        + " is an old or incomplete copy of the data. To start empty, delete the claim. " + WAY_OUT)
+                .map(claim -> "the PVC " + claim.name()
+                        + " is an old or incomplete copy of the data. To start empty, delete the PVC. " + WAY_OUT)
                 .findFirst();
         return copy.or(() -> record.claims().entrySet().stream()
                 .filter(known -> stay > 0
                         && layout.owns(known.getKey())
                         && claims.stream()
                                 .noneMatch(claim -> claim.uid().equals(known.getValue()) && !claim.deleting()))
-                .map(known -> "the claim " + known.getKey() + " was deleted during a move. " + WAY_OUT)
+                .map(known -> "the PVC " + known.getKey() + " was deleted during a move. " + WAY_OUT)
                 .findFirst());
     }
 

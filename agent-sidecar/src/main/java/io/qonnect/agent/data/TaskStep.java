@@ -118,7 +118,7 @@ final class TaskStep {
     boolean areExpendable(List<Claim> claims) throws ApiFailure, TaskFailed {
         for (Claim claim : claims) {
             if (!claim.users().isEmpty()) {
-                throw new TaskFailed("the pod " + claim.users().get(0).pod() + " uses the claim " + claim.name());
+                throw new TaskFailed("the pod " + claim.users().get(0).pod() + " uses the PVC " + claim.name());
             }
         }
         List<Claim> unproven = claims.stream()
@@ -132,8 +132,8 @@ final class TaskStep {
             Claim claim = unproven.get(i);
             String found = checks.get().get(claim.name());
             if (!ClaimMark.EMPTY.equals(found) && (found == null || !new ClaimMark(found).equals(claim.mark()))) {
-                throw new TaskFailed("the claim " + claim.name()
-                        + " has files that no snapshot has. Delete the claim if they are not needed");
+                throw new TaskFailed("the PVC " + claim.name()
+                        + " has files that no snapshot has. Delete the PVC if they are not needed");
             }
         }
         return checks.isPresent();

@@ -177,7 +177,7 @@ final class DriftCorrector {
                             ? " and is changed again and again, so that it will be put back less and less often"
                             : ""));
         }
-        emptied.forEach(claim -> sentences.add(claim + ", and the new claim does not have its data"));
+        emptied.forEach(claim -> sentences.add(claim + ", and the new PVC does not have its data"));
         DriftNotice notice = new DriftNotice(
                 contested ? EventReasons.CONTESTED : EventReasons.DRIFT_CORRECTED, String.join(". ", sentences), now);
         LOG.warn("drift component={} reason={} found={}", component, notice.reason(), notice.message());

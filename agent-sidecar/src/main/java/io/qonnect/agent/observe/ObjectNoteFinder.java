@@ -62,7 +62,7 @@ public final class ObjectNoteFinder {
         return Optional.of(new ObjectNote(
                 ObjectNote.Kind.DataLost,
                 id,
-                id + " was deleted by somebody else, and the new claim does not have its data; " + remedy));
+                id + " was deleted by somebody else, and the new PVC does not have its data; " + remedy));
     }
 
     private static boolean isFilled(BoundClaim.Loss loss, InventoryEntry entry) {

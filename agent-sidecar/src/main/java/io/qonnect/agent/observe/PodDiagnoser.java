@@ -120,8 +120,8 @@ final class PodDiagnoser {
                 : pod.claims().stream()
                         .map(name -> observed.eventsFor(UnhealthyObjectFinder.claim(pod, name)).stream()
                                 .findFirst()
-                                .map(event -> "claim " + name + ": " + event.message())
-                                .orElse("claim " + name))
+                                .map(event -> "PVC " + name + ": " + event.message())
+                                .orElse("PVC " + name))
                         .collect(Collectors.joining("; "));
     }
 

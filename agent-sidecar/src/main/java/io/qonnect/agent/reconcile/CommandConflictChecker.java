@@ -80,7 +80,7 @@ final class CommandConflictChecker {
                     Phase.Stale,
                     inventory,
                     "StaleCommand",
-                    ref.text() + " carries stamp " + objectLabels.stampOf(live).text() + ", above that of the command, "
+                    ref.text() + " was written for decision " + objectLabels.stampOf(live).text() + ", which is newer than the command's decision "
                             + command.stamp().text() + ": another agent acted on it meanwhile. It was not touched."));
         }
         return Optional.empty();

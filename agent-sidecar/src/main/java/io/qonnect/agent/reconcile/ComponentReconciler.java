@@ -174,7 +174,7 @@ public final class ComponentReconciler {
                         Phase.Stale,
                         known,
                         "StaleCommand",
-                        "a command with stamp " + command.stamp().text() + " came after stamp "
+                        "the command of decision " + command.stamp().text() + " came after decision "
                                 + before.stamp().text() + " was acted on; it was dropped");
             }
             String namespace = command.component().application().namespace();

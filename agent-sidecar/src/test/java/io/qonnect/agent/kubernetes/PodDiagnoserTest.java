@@ -319,14 +319,14 @@ class PodDiagnoserTest {
         assertThat(cluster.verdict().issue())
                 .extracting(HealthIssue::message)
                 .isEqualTo(
-                        "pod x-0 waits for a node: pod has unbound immediate PersistentVolumeClaims; claim data-x-0");
+                        "pod x-0 waits for a node: pod has unbound immediate PersistentVolumeClaims; PVC data-x-0");
 
         cluster.said(
                 "PersistentVolumeClaim", "data-x-0", warning("ProvisioningFailed", "storageclass \"hand\" not found"));
         assertThat(cluster.verdict().issue())
                 .extracting(HealthIssue::message)
                 .asString()
-                .endsWith("; claim data-x-0: storageclass \"hand\" not found");
+                .endsWith("; PVC data-x-0: storageclass \"hand\" not found");
     }
 
     @ParameterizedTest

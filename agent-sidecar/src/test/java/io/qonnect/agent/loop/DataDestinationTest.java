@@ -80,7 +80,7 @@ class DataDestinationTest {
         cluster.run(DataTask.keep(2, "store", List.of()));
 
         assertThat(cluster.hasPermit()).isFalse();
-        assertThat(cluster.report().message()).startsWith("the claim data-db-0 was deleted during a move");
+        assertThat(cluster.report().message()).startsWith("the PVC data-db-0 was deleted during a move");
     }
 
     @ParameterizedTest
@@ -93,7 +93,7 @@ class DataDestinationTest {
         cluster.stop(task(DataTask.Kind.Prefill, 2));
         cluster.endJob("Check", 0, "checksum." + claim + "=0123456789abcdef");
 
-        assertThat(cluster.result().failure()).startsWith("the claim " + claim + " has files that no snapshot has");
+        assertThat(cluster.result().failure()).startsWith("the PVC " + claim + " has files that no snapshot has");
         assertThat(cluster.claims()).containsExactly(claim + "=");
     }
 

@@ -78,7 +78,7 @@ class DataSourceTest {
         cluster.run(task(DataTask.Kind.Seed, 1));
 
         assertThat(cluster.result().failure())
-                .isEqualTo("the pod debug uses the claim data-db-0, and is no part of the component");
+                .isEqualTo("the pod debug uses the PVC data-db-0, and is no part of the component");
     }
 
     @Test

@@ -141,7 +141,7 @@ class ComponentReconcilerTest {
 
         assertThat(outcome.phase()).isEqualTo(Phase.Stale);
         assertThat(outcome.message())
-                .isEqualTo("a command with stamp 7.4 came after stamp 7.5 was acted on; it was dropped");
+                .isEqualTo("the command of decision 7.4 came after decision 7.5 was acted on; it was dropped");
         assertThat(api.writes).isEmpty();
     }
 
@@ -210,7 +210,7 @@ class ComponentReconcilerTest {
         CommandOutcome outcome = act(run(2, object("Deployment"), worker));
 
         assertThat(outcome.phase()).isEqualTo(Phase.Stale);
-        assertThat(outcome.message()).startsWith("Deployment shop/worker carries stamp 7.9");
+        assertThat(outcome.message()).startsWith("Deployment shop/worker was written for decision 7.9");
     }
 
     private static ObjectNode named(String name) {

@@ -74,7 +74,7 @@ public final class AppDescriptionFormatter {
         return new DescribePageBuilder(description.head())
                 .section("Health", HealthFormatter.lines(description.status, description.components))
                 .section("Refused", description.refusal())
-                .section("Wish", description.wish())
+                .section("Spec", description.wish())
                 .section("Moved by hand", MoveByHandExplainer.ofAll(view, key))
                 .section("Places", description.placementTable())
                 .section("Spread", SpreadSectionFormatter.slots(description.components, commands))
@@ -83,7 +83,7 @@ public final class AppDescriptionFormatter {
                 .section("Objects", contents.objects())
                 .section("Pods", contents.pods(view))
                 .section("Calls", ServiceCallsFormatter.lines(view, key))
-                .section("Claims", ResourceListings.claimLines(description.claims()))
+                .section("PVCs", ResourceListings.claimLines(description.claims()))
                 .section(
                         "Data",
                         description.components.stream()

@@ -51,7 +51,7 @@ public final class ClusterDescriptionFormatter {
                                         .sentences()
                                 : copies.lines())
                 .section(
-                        "Expiring claims",
+                        "Expiring PVCs",
                         ResourceListings.claimLines(ClaimStatus.expiring(view).stream()
                                 .filter(claim -> claim.cluster().equals(cluster.cluster()))
                                 .toList()))

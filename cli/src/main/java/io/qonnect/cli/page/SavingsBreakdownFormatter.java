@@ -183,7 +183,7 @@ final class SavingsBreakdownFormatter {
             case Failover -> "failover";
             case Drain -> "drain";
             case ServiceLevel -> "service level";
-            case Wish -> "new wish";
+            case Wish -> "new version";
             case Other -> "could not stay";
             case UNKNOWN -> SavingsReportFormatter.UNKNOWN;
         };

@@ -125,7 +125,7 @@ final class WaitReasonFormatter {
             case Draining -> Optional.of(where + " to finish what it still serves" + issueSuffix(copy) + ".");
             case Retired ->
                 copy.role() != null
-                        ? Optional.of(where + " to finish with its claims (" + copy.role() + ")" + issueSuffix(copy)
+                        ? Optional.of(where + " to finish with its PVCs (" + copy.role() + ")" + issueSuffix(copy)
                                         + ".")
                                 .filter(any -> !copy.issue().isEmpty() || !isReady(copy))
                         : Optional.of(where + " to be removed there"

@@ -81,7 +81,7 @@ class AppDescriptionGoldenTest {
                 Health
                   Up (Moving).
 
-                Wish
+                Spec
                   Wants the least power (70 %), then the lowest price (30 %); ranked by Borda.
                   Moves for a gain of at least 5 %, not within 60 s of its last move.
 
@@ -325,7 +325,7 @@ class AppDescriptionGoldenTest {
         assertThat(AppDescriptionFormatter.text(view, Bookinfo.KEY, COMMANDS))
                 .startsWith("bookinfo: Serving, 1 of 1 components serve, but work is not done.")
                 .contains("""
-        Claims
+        PVCs
           APPLICATION   CLAIM   CLUSTER    STATE      USED BY   POLICY   EXPIRES
           bookinfo      db-1    fog-cost   Unlisted   details   Pinned   -
 

@@ -173,7 +173,7 @@ class CallsTest {
         assertThat(ServiceCallLister.obstacles(view, Bookinfo.KEY))
                 .singleElement()
                 .asString()
-                .contains("have no way to b");
+                .contains("have no network path to b");
     }
 
     @Test

@@ -117,7 +117,7 @@ class DataPagesTest {
                 .data(Map.of("db", DataStatus.NONE.leaving(List.of(Leftover.claims("a", Instant.EPOCH))))));
 
         assertThat(pages())
-                .contains("db keeps old claims in a until 1970-01-01T00:00:00Z")
+                .contains("db keeps old PVCs in a until 1970-01-01T00:00:00Z")
                 .doesNotContain("until it is deleted");
     }
 }

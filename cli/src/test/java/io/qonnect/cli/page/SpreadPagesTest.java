@@ -126,7 +126,7 @@ class SpreadPagesTest {
                 .startsWith(
                         "APPLICATION | COMPONENT | CLUSTER | STATE | READY | GENERATION | SINCE | REASON",
                         "shops | till | shop-42 | Failing | 0/1 | 7 | 2026-01-02T03:04:05Z | exit code 1",
-                        "shops | till | shop-7 | Offline | 1/1 | 5 | 2026-01-02T03:04:05Z | shop-7 is silent");
+                        "shops | till | shop-7 | Offline | 1/1 | 5 | 2026-01-02T03:04:05Z | shop-7 sends no heartbeats");
     }
 
     @Test

@@ -157,14 +157,14 @@ public record RestorePlan(
                         key,
                         List.of(
                                 "No cluster reports the data of " + String.join(", ", missing)
-                                        + ", which would start on empty claims.",
+                                        + ", which would start on empty PVCs.",
                                 "Run the same again when the cluster with that data reports. If there is no data to keep, add --allow-empty-data."));
             } else if (!abandoned.isEmpty()) {
                 reasons.put(
                         key,
                         List.of(
                                 "The backup is older than the field data of " + String.join(", ", abandoned)
-                                        + ", which would start on old or empty claims.",
+                                        + ", which would start on old or empty PVCs.",
                                 "Publish the application from its own file. To give the data up, add --allow-empty-data."));
             } else if (!newer.isEmpty()) {
                 reasons.put(

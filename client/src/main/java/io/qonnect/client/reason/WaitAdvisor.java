@@ -149,8 +149,8 @@ public final class WaitAdvisor {
                         RunbookEntry.NO_DATA_MOVER);
             case NO_STORAGE_CLASS ->
                 new WaitReason(
-                        "finds no cluster with the storage class of its claims",
-                        "Create that class in a cluster that it may use, or name another class in its claims.",
+                        "finds no cluster with the storage class of its PVCs",
+                        "Create that class in a cluster that it may use, or name another class in its PVCs.",
                         RunbookEntry.NO_STORAGE_CLASS);
             case NO_AGENT_KEY ->
                 new WaitReason(

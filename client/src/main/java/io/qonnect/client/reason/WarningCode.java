@@ -11,7 +11,7 @@ public enum WarningCode {
             Form.ALERT,
             RunbookEntry.CHANGE_REMOVES,
             "this deletes the <noun> <claims>, with the data.",
-            "Go on listing a claim whose data you need."),
+            "If you need the data of a PVC, keep the PVC in the application."),
     OBJECTS_LEFT(
             Form.NOTE,
             RunbookEntry.CHANGE_REMOVES,
@@ -87,7 +87,7 @@ public enum WarningCode {
             Form.NOTE,
             RunbookEntry.FURTHER_EFFECTS,
             "The stop to end: <stop>",
-            "Check first that the silent clusters are down."),
+            "Check first that the clusters that do not respond are really down."),
     MOVED_BY_HAND(
             Form.ADVICE,
             RunbookEntry.FURTHER_EFFECTS,
@@ -176,18 +176,18 @@ public enum WarningCode {
     SITE_DRAINED(
             Form.NOTE,
             RunbookEntry.CLUSTER_CLOSED,
-            "<cluster> is a site of <components>. The copy of a site is stopped, not moved. Its claims stay, and it starts again after uncordon.",
+            "<cluster> is a site of <components>. The copy of a site is stopped, not moved. Its PVCs stay, and it starts again after uncordon.",
             "To keep the copy running, cordon the cluster instead."),
     CLAIM_UNLISTED(
             Form.ADVICE,
             RunbookEntry.UNLISTED_CLAIM,
-            "No component lists the claim <claim>, so it must exist where <components> will run, and its pods then stay in that cluster.",
-            "Say what the claim holds under spec.claims: `<claim>: Pinned` (data of one cluster), `SameEverywhere` or `Disposable` (the pods may move). To move the data with the pods, list the claim and give the component `data`."),
+            "No component lists the PVC <claim>, so it must exist where <components> will run, and its pods then stay in that cluster.",
+            "Say what the PVC holds under spec.claims: `<claim>: Pinned` (data of one cluster), `SameEverywhere` or `Disposable` (the pods may move). To move the data with the pods, list the PVC and give the component `data`."),
     CLAIM_SPLIT(
             Form.ADVICE,
             RunbookEntry.CLAIM_ELSEWHERE,
-            "<component> and <other> use the claim <claim>, but their tiers or clusters exclude each other. <component> needs a claim of that name in its own cluster, and will not see the data of <other>.",
-            "To share the claim, allow both in one cluster."),
+            "<component> and <other> use the PVC <claim>, but their tiers or clusters exclude each other. <component> needs a PVC of that name in its own cluster, and will not see the data of <other>.",
+            "To share the PVC, allow both in one cluster."),
     DATA_IN_EMPTY_DIR(
             Form.ADVICE,
             RunbookEntry.OTHER_DATA,
@@ -196,7 +196,7 @@ public enum WarningCode {
     OLD_CLAIM_REUSED(
             Form.WARNING,
             RunbookEntry.OTHER_DATA,
-            "the claim <claim> that <application> had is kept in <cluster> until <time>. Unless its tiers, its clusterAffinity or spec.claims let it start elsewhere, <component> gets the claim with its old data.",
+            "the PVC <claim> that <application> had is kept in <cluster> until <time>. Unless its tiers, its clusterAffinity or spec.claims let it start elsewhere, <component> gets the PVC with its old data.",
             "To start empty, first run in that cluster: kubectl delete pvc -n <namespace> <claim>"),
     STARTS_EMPTY(
             Form.WARNING,
@@ -212,11 +212,11 @@ public enum WarningCode {
             Form.WARNING,
             RunbookEntry.OTHER_DATA,
             "<component> starts without its newest data, which is in <old> and is not copied to <new>.",
-            "To go on with that data, keep the names of the claims."),
+            "To go on with that data, keep the names of the PVCs."),
     CLAIM_UNMANAGED(
             Form.WARNING,
             RunbookEntry.OTHER_DATA,
-            "<component> may start empty. <change> left the claim <claim> in <cluster>, and QONNECT does not look for a claim that it no longer manages.",
+            "<component> may start empty. <change> left the PVC <claim> in <cluster>, and QONNECT does not look for a PVC that it no longer manages.",
             "To start on that data, name only <wanted> under placement.clusterAffinity.clusterNames."),
     DATA_ADDED(
             Form.NOTE,
@@ -246,12 +246,12 @@ public enum WarningCode {
     CLAIM_USER_STAYS(
             Form.WARNING,
             RunbookEntry.FOREIGN_CLAIM_USER,
-            "<kind> <name> of <user> mounts the claim <claim> of <application>/<component>, and would not follow the data in a move.",
+            "<kind> <name> of <user> mounts the PVC <claim> of <application>/<component>, and would not follow the data in a move.",
             "List the <kind> in the component <component>, so that both move together."),
     CLAIM_USER_APART(
             Form.WARNING,
             RunbookEntry.FOREIGN_CLAIM_USER,
-            "<kind> <name> of <user> mounts the claim <claim> of <application>/<component> in <clusters>, but the current data is in <home>, so the <kind> sees outdated data or none.",
+            "<kind> <name> of <user> mounts the PVC <claim> of <application>/<component> in <clusters>, but the current data is in <home>, so the <kind> sees outdated data or none.",
             "List the <kind> in the component <component>, so that both move together."),
     ADDRESS_LOST(
             Form.ADVICE,
@@ -296,7 +296,7 @@ public enum WarningCode {
     CLUSTERS_NOT_CONNECTED(
             Form.WARNING,
             RunbookEntry.CALLS_NOT_LINKED,
-            "<caller> calls Service <service>, and the two may be placed in <from> and <to>, between which that call has no way.",
+            "<caller> calls Service <service>, and the two may be placed in <from> and <to>, between which that call has no network path.",
             "Connect the clusters, allow only connected ones, or keep both in one component."),
     CALLS_LEAD_NOWHERE(
             Form.NOTE,

@@ -73,7 +73,7 @@ public final class KafkaAcls {
 
     private static final AclRule READINGS = topic("Prices, carbon and other readings.", Topics.READINGS, "Write");
 
-    private static final AclRule WISHES = topic("Wishes.", Topics.SPECS, "Write");
+    private static final AclRule WISHES = topic("Application specs.", Topics.SPECS, "Write");
     private static final AclRule MEMBERS = topic("Members, and what is declared of them.", Topics.CLUSTERS, "Write");
     private static final AclRule ORDERS = topic("Orders to the lead.", Topics.ORDERS, "Write");
 

@@ -12,6 +12,6 @@ import java.time.Instant;
 public record Silence(Instant since, boolean heard) {
     /** Returns a clause such as {@code fog-1 is silent}. */
     public String describe(String cluster) {
-        return heard ? "the API server of " + cluster + " does not answer" : cluster + " is silent";
+        return heard ? "the API server of " + cluster + " does not answer" : cluster + " sends no heartbeats";
     }
 }

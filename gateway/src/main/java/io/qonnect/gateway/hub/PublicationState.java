@@ -167,7 +167,7 @@ record PublicationState(
                 "Kafka has a newer " + (wish.deleted() ? "deletion" : "version") + " from this hub, generation "
                         + wish.generation() + ", as after a restore of the hub"
                         + (sent.offset() == ResourceStatus.Publication.WITHHELD
-                                ? ", and this resource would delete claims of it"
+                                ? ", and this resource would delete PVCs of it"
                                 : "")
                         + retryHint));
     }

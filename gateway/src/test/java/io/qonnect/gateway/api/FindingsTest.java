@@ -23,7 +23,7 @@ class FindingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             LOST         | bookinfo and paper-bookinfo are down | The cluster fog-energy is lost | 180 | uncordon
             LOST_TIER    | bookinfo, connected, paper-bookinfo and tie are down | All edge clusters are lost | 720 | inspect
-            MASS_FAILURE | bookinfo, connected, paper-bookinfo and tie may be down | 4 clusters are silent | 120 | inspect
+            MASS_FAILURE | bookinfo, connected, paper-bookinfo and tie may be down | 4 clusters are not responding | 120 | inspect
             CRASHING     | hello is down | The new version of hello does not work | 240 | rollBack
             NO_FIT       | till is down | till cannot start | 420 | uncordon
             KAFKA_AWAY   | Nothing can move or fail over | QONNECT cannot reach Kafka | 300 |

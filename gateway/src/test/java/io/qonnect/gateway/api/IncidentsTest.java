@@ -175,7 +175,7 @@ class IncidentsTest {
         scene.pass(Duration.ofSeconds(3));
         assertThat(incident())
                 .extracting(Incident::state, Incident::title, Incident::summary)
-                .containsExactly(Incident.State.Unconfirmed, "fog-energy is silent", "5 components may be down.");
+                .containsExactly(Incident.State.Unconfirmed, "fog-energy is not responding", "5 components may be down.");
         assertThat(status(BOOKINFO).health())
                 .extracting(Health::cause, Health::since)
                 .containsExactly(HealthCause.ClusterSilent, silent);
@@ -190,7 +190,7 @@ class IncidentsTest {
     void makesOneIncidentOfAMassFailure() {
         show(ClusterLosses.massFailure());
 
-        assertThat(incident().title()).isEqualTo("edge-cost and fog-energy are silent");
+        assertThat(incident().title()).isEqualTo("edge-cost and fog-energy are not responding");
         assertThat(incident().summary()).endsWith("failovers are halted.");
         assertThat(incident().actions())
                 .extracting(Action::kind)

@@ -40,8 +40,8 @@ class FleetFaultsIT {
             agents.get(0).kill();
             agents.get(1).pause();
             Operator.eventually(() -> assertThat(shops.run("events"))
-                    .containsPattern("s1 is silent.*lost")
-                    .containsPattern("s2 is silent.*lost"));
+                    .containsPattern("s1 has sent no heartbeats.*lost")
+                    .containsPattern("s2 has sent no heartbeats.*lost"));
             shops.serve(ShopFederation.till("changed", 2));
             change(shops, 3);
             Operator.eventually(() -> assertThat(shops.images("deleted")).hasSize(2));

@@ -63,6 +63,6 @@ class QuietSiteIT {
                 .pollInterval(time.dividedBy(3))
                 .untilAsserted(() -> assertThat(shops.run("events"))
                         .contains("shop")
-                        .doesNotContain("mobile is silent", "quiet is silent"));
+                        .doesNotContain("mobile has sent no heartbeats", "quiet has sent no heartbeats"));
     }
 }

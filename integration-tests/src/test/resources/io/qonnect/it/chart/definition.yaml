@@ -109,6 +109,6 @@ spec:
                 properties:
                   generation: {type: integer, format: int64}
                   takeOver: {type: string}
-                  offset: {type: integer, format: int64, description: "-1 = nothing was sent, because the resource would delete claims of a newer version."}
+                  offset: {type: integer, format: int64, description: "-1 = nothing was sent, because the resource would delete PVCs of a newer version."}
                   at: {type: string, format: date-time}
                   sealedHash: {type: string, description: "Identifies the accepted version if it has sealed values. It is keyed, so it says nothing about them."}

@@ -39,7 +39,7 @@ public record Objective(@JsonValue String name) implements Comparable<Objective>
             cost, "the lowest price",
             performance, "the most capable nodes",
             carbon, "the least greenhouse gas",
-            latency, "the shortest way to its users");
+            latency, "the lowest latency to its users");
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Objective {}

@@ -194,8 +194,8 @@ public final class ErrorCodes {
 
     @Doc(
             meaning =
-                    "A component with `data` has a claim, a workload or a store with which its data could not move safely, or a version takes its claims or workloads, or removes `data` together with a cluster.",
-            remedy = "Change what the message names, or remove `data`, so that the component stays with its claims.")
+                    "A component with `data` has a PVC, a workload or a store with which its data could not move safely, or a version takes its PVCs or workloads, or removes `data` together with a cluster.",
+            remedy = "Change what the message names, or remove `data`, so that the component stays with its PVCs.")
     public static final String CANNOT_MOVE_DATA = "CANNOT_MOVE_DATA";
 
     // Codes for errors in sealed values
@@ -319,7 +319,7 @@ public final class ErrorCodes {
     public static final String TENANT_QUOTA = "TENANT_QUOTA";
 
     @Doc(
-            meaning = "An object claims a host name that the tenant does not have.",
+            meaning = "An object uses a host name that the tenant does not have.",
             remedy = "Use one of the tenant's hosts, or ask an operator for this one.")
     public static final String TENANT_HOST = "TENANT_HOST";
 

@@ -62,7 +62,7 @@ public final class Planner {
         if (draft.input.newGeneration() && !content.deleted()) {
             draft.addCause(
                     DecisionCause.WishChanged,
-                    "the wish of generation " + draft.input.wish().generation() + " is newer");
+                    "the spec of generation " + draft.input.wish().generation() + " is newer");
         }
         return draft.trigger().orElseGet(() -> withoutCause(draft, content.objects()));
     }

@@ -207,7 +207,7 @@ public final class JointPlacement {
         return reach.whyNoWay() == null
                 ? caller + " calls " + called + " over " + connection.text(reach.millis())
                         + connection.verdict(reach.millis())
-                : caller + " has no way to " + called + ": " + reach.whyNoWay();
+                : caller + " has no network path to " + called + ": " + reach.whyNoWay();
     }
 
     private int index(String component) {

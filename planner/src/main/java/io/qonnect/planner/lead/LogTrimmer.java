@@ -106,8 +106,8 @@ final class LogTrimmer {
                         Severity.Warning,
                         EventReasons.LOG_CUT,
                         "the log of decisions begins at " + offset
-                                + ", in the middle of a term: what was before it was not"
-                                + " deleted by a lead. What this one has read of it is written again")
+                                + ", in the middle of one lead's decisions, so no lead deleted the records before it. This lead writes again what it"
+                                + " has read of them")
                 : Optional.empty();
     }
 

@@ -138,7 +138,7 @@ public final class LeadershipStateMachine {
         boolean floor = decision.seq() == 0 && (verdict == Verdict.StaleEpoch || verdict == Verdict.ForeignSystem);
         return Optional.of(new TermEnd(
                 floor ? TermEnd.Reason.EpochFloor : TermEnd.Reason.NotEffective,
-                "record " + decision.stamp().text() + " of this term came back as " + verdict));
+                "record " + decision.stamp().text() + " of this lead came back as " + verdict));
     }
 
     private Optional<TermEnd> foreign(Decision decision, Verdict verdict) {

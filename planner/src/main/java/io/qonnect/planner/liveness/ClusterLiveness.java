@@ -133,7 +133,7 @@ final class ClusterLiveness {
     /** Returns a message that says what is wrong with the cluster, and for how long. */
     String silence(String cluster, long nanos, long suspectedAfter) {
         String unhealthyReason = reportedProblem(nanos, suspectedAfter);
-        return (unhealthyReason == null ? cluster + " is silent" : unhealthyReason) + " for "
+        return (unhealthyReason == null ? cluster + " has sent no heartbeats" : unhealthyReason) + " for "
                 + text(nanos - lastHeartbeatAt);
     }
 

@@ -309,7 +309,7 @@ public final class ClusterLivenessTracker {
             changes.add(new LivenessChange(
                     Kind.MassFailureOver,
                     null,
-                    "enough clusters are heard again; " + stop.countSilent() + " are still silent"));
+                    "enough clusters respond again; " + stop.countSilent() + " are still not responding"));
             wakeSilent(nanos);
         }
     }
@@ -326,7 +326,7 @@ public final class ClusterLivenessTracker {
         changes.add(new LivenessChange(
                 Kind.MassFailureOver,
                 null,
-                "an operator resumed; " + stop.countSilent() + " clusters are still silent"));
+                "an operator resumed; " + stop.countSilent() + " clusters are still not responding"));
         members.forEach((cluster, member) -> {
             boolean mayBeLost = member.state == ClusterState.Suspected || member.state == ClusterState.Returning;
             if (mayBeLost && nanos - member.silentSince() >= timesOf(member).lostAfter()) {

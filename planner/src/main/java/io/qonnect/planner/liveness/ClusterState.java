@@ -29,7 +29,7 @@ public enum ClusterState {
         return cluster
                 + switch (this) {
                     case Alive -> " reports";
-                    case Suspected -> " has fallen silent";
+                    case Suspected -> " has stopped responding";
                     case Lost -> " is lost";
                     case Returning -> " has only just returned";
                 };

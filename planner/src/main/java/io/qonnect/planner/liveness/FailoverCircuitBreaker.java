@@ -66,8 +66,8 @@ final class FailoverCircuitBreaker {
                         Kind.MassFailure,
                         null,
                         countSilent() + " of " + countNotLost()
-                                + " clusters are silent at once, more than the share of " + share
-                                + "; none is declared lost until they are heard again or an operator resumes"))
+                                + " clusters stopped responding at once, more than the share of " + share
+                                + "; none is declared lost until they respond again or an operator resumes"))
                 : Optional.empty();
     }
 

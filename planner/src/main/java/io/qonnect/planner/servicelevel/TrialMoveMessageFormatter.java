@@ -40,7 +40,7 @@ public record TrialMoveMessageFormatter(String component, ServiceLevel level) {
     public String noImprovement(TrialMove trial, String cluster, Map<String, Double> now, boolean returns) {
         return component + " is no better in " + cluster + compared(trial, now) + ". The place is not the cause. "
                 + (returns ? "It returns to " + trial.from() : "It cannot return to " + trial.from() + " now")
-                + ", and is not moved for its service level again until that is met, its wish changes or it is resumed.";
+                + ", and is not moved for its service level again until that is met, its spec changes or it is resumed.";
     }
 
     public String met(String cluster, Map<String, Double> now) {

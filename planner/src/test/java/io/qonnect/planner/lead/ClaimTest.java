@@ -53,7 +53,7 @@ class ClaimTest {
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.the("front", "a").generation()).isEqualTo(2);
         assertThat(lead.decision().choices().get(0).why())
-                .containsExactly("front -> a: its data is there, in its claims, so nothing is compared.");
+                .containsExactly("front -> a: its data is there, in its PVCs, so nothing is compared.");
     }
 
     @Test
@@ -78,7 +78,7 @@ class ClaimTest {
 
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("a is being drained; the data of front is there, in its claims: it stays." + HINT);
+                .isEqualTo("a is being drained; the data of front is there, in its PVCs: it stays." + HINT);
         assertThat(lead.eventCodes()).contains("DataKept").doesNotContain("Unschedulable");
 
         lead.wish(ShopWishes.wish(store().only(Objective.cost), 2));
@@ -111,7 +111,7 @@ class ClaimTest {
 
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("a is out: " + code + "; the data of front is there, in its claims: it stays." + HINT);
+                .isEqualTo("a is out: " + code + "; the data of front is there, in its PVCs: it stays." + HINT);
     }
 
     @Test
@@ -214,7 +214,7 @@ class ClaimTest {
         lead.sheet("front b=0.9");
         assertThat(lead.states()).containsExactly("front@a:Stranded");
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("a is lost; the data of front is there, in its claims: it waits for a." + HINT);
+                .isEqualTo("a is lost; the data of front is there, in its PVCs: it waits for a." + HINT);
 
         lead.heal("a");
         lead.pass(Duration.ofSeconds(30));
@@ -377,7 +377,7 @@ class ClaimTest {
         assertThat(lead.events)
                 .anyMatch(e -> e.reason().equals("DataLeft")
                         && e.message()
-                                .equals("front left its data in a, in its claims data: they stay until it is deleted"));
+                                .equals("front left its data in a, in its PVCs data: they stay until it is deleted"));
     }
 
     @Test
@@ -459,7 +459,7 @@ class ClaimTest {
         assertThat(lead.states()).containsExactly("front@a:Preparing", "front@b:Serving");
         assertThat(lead.decision().kept()).isEmpty();
         assertThat(lead.decision().choices().get(0).why())
-                .contains("It finds the data there that it left, in its claims: data");
+                .contains("It finds the data there that it left, in its PVCs: data");
         assertThat(lead.eventCodes()).contains("DataFound");
     }
 

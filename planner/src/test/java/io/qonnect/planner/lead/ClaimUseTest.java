@@ -90,7 +90,7 @@ class ClaimUseTest {
         shop.loseCluster("a");
 
         assertThat(shop.states()).containsExactly("backup@a:Stranded", "store@a:Stranded");
-        assertThat(shop.pending("backup")).contains("DataKept", "shares a claim with store");
+        assertThat(shop.pending("backup")).contains("DataKept", "shares a PVC with store");
     }
 
     @Test

@@ -126,8 +126,8 @@ class CompletedJobTest {
         lead.declare("a", ClusterRegistration::asDraining);
         assertThat(lead.states()).containsExactly("front@a:Serving");
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("a is being drained; front has done its work there, and its claims may hold the results: it"
-                        + " stays until its wish changes or is deleted");
+                .isEqualTo("a is being drained; front has done its work there, and its PVCs may hold the results: it"
+                        + " stays until its spec changes or is deleted");
         assertThat(lead.eventCodes()).contains("DataKept").doesNotContain("Unschedulable");
 
         lead.declare("a", ClusterRegistration::asOpen);

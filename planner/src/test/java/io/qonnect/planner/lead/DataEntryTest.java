@@ -45,7 +45,7 @@ class DataEntryTest {
         serveAndDrain("Stays", false);
 
         assertThat(db.status().transfer()).isNull();
-        assertThat(shop.pending("db")).contains("db-entry in a has no way to b");
+        assertThat(shop.pending("db")).contains("db-entry in a has no network path to b");
     }
 
     @ParameterizedTest

@@ -99,7 +99,7 @@ class DeleteTest {
         lead.sheet("front a=0.9");
 
         assertThat(lead.state("back", "a")).isEqualTo(CopyState.Retired);
-        assertThat(lead.the("back", "a").reason()).isEqualTo("the wish does not name back any more");
+        assertThat(lead.the("back", "a").reason()).isEqualTo("the spec does not name back any more");
         lead.settle();
         assertThat(lead.states()).containsExactly("front@a:Serving");
     }

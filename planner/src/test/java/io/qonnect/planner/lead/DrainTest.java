@@ -182,7 +182,7 @@ class DrainTest {
     }
 
     private static final String LEFT_ALONE =
-            "front failed 3 times and is left alone until its wish changes: Failed in b:"
+            "front failed 3 times and is left alone until its spec changes: Failed in b:"
                     + " the roll-out failed; Failed in c: the roll-out failed; Failed in d: the roll-out failed";
 
     @Test
@@ -228,7 +228,7 @@ class DrainTest {
         assertThat(lead.state("front", "a")).isEqualTo(CopyState.Stranded);
         assertThat(lead.state("front", "e")).isEqualTo(CopyState.Preparing);
         assertThat(lead.decision().pending().get(0).message())
-                .startsWith("front failed 3 times and is left alone in e until its wish changes: Failed in b:");
+                .startsWith("front failed 3 times and is left alone in e until its spec changes: Failed in b:");
 
         lead.says("front", "e", CopyCondition.Failed);
         assertThat(lead.state("front", "e")).isEqualTo(CopyState.Preparing);
@@ -252,7 +252,7 @@ class DrainTest {
         assertThat(lead.states())
                 .containsExactly("front@a:Retired", "front@b:Retired", "front@c:Retired", "front@d:Preparing");
         assertThat(lead.decision().pending().get(0).message())
-                .startsWith("front failed 3 times and is left alone in d until its wish changes: Failed in a:");
+                .startsWith("front failed 3 times and is left alone in d until its spec changes: Failed in a:");
     }
 
     @Test

@@ -114,7 +114,7 @@ class FailingCopyTest {
 
         assertThat(lead.states()).containsExactly("front@a:Retired", "front@b:Retired", "front@c:Preparing");
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("front failed 3 times and is left alone until its wish changes: Failed in a: the roll-out"
+                .isEqualTo("front failed 3 times and is left alone until its spec changes: Failed in a: the roll-out"
                         + " failed; Failed in b: the roll-out failed; Failed in c: the roll-out failed");
         lead.pass(Duration.ofMinutes(1));
         assertThat(lead.log).hasSize(decisions);

@@ -180,7 +180,7 @@ class HandoverTest {
         assertThat(lead.decision().pending())
                 .singleElement()
                 .satisfies(pending ->
-                        assertThat(pending.message()).startsWith("the claims of both have their data in a and in b"));
+                        assertThat(pending.message()).startsWith("the PVCs of both have their data in a and in b"));
     }
 
     @Test

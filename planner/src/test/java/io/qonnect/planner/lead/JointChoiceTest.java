@@ -80,7 +80,7 @@ class JointChoiceTest {
         assertThat(places()).containsExactly("back@c", "front@a");
         assertThat(lead.decision().choices().get(0).why())
                 .contains(
-                        "Not b, which is better for back alone: front in a has no way to back in b: the two are not in"
+                        "Not b, which is better for back alone: front in a has no network path to back in b: the two are not in"
                                 + " one network, and b declares no expose.");
     }
 
@@ -108,7 +108,7 @@ class JointChoiceTest {
             assertThat(pending.reasons())
                     .containsKey(PendingComponent.NO_NETWORK_PATH)
                     .doesNotContainKey(PendingComponent.TOO_FAR);
-            assertThat(pending.message()).contains("front in a has no way to back in b");
+            assertThat(pending.message()).contains("front in a has no network path to back in b");
         });
 
         expose("b", ServiceExposureMode.NODES);

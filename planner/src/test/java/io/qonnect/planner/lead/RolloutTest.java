@@ -146,7 +146,7 @@ class RolloutTest {
         soak();
 
         assertThat(updated()).containsExactly("s1", "s2");
-        assertThat(rollout().message()).contains("fell silent");
+        assertThat(rollout().message()).contains("stopped responding");
         resume();
         assertThat(updated()).containsExactly("s1", "s2", "s3");
     }

@@ -53,7 +53,7 @@ class ServiceLevelLimitsTest {
         fixture.window(450);
 
         assertThat(fixture.lead.states()).containsExactly("front@a:Serving");
-        assertThat(fixture.lastStep()).endsWith("It stays, because its data is there, in its claims.");
+        assertThat(fixture.lastStep()).endsWith("It stays, because its data is there, in its PVCs.");
         assertThat(fixture.lead.decision().pending()).isEmpty();
     }
 

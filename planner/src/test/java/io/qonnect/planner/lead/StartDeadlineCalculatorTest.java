@@ -141,7 +141,7 @@ class StartDeadlineCalculatorTest {
 
         assertThat(lead.states()).containsExactly("front@a:Preparing");
         assertThat(lead.decision().pending().get(0).message())
-                .isEqualTo("front failed and is left alone until its wish changes: Failed in a: " + text);
+                .isEqualTo("front failed and is left alone until its spec changes: Failed in a: " + text);
         lead.pass(Duration.ofMinutes(5));
         assertThat(lead.states()).containsExactly("front@a:Preparing");
 

@@ -182,7 +182,7 @@ class LeadershipStateMachineTest {
         lead(5, "a");
         TermEnd end = read(5, 2, "a").orElseThrow();
         assertThat(end.reason()).isEqualTo(Reason.NotEffective);
-        assertThat(end.detail()).isEqualTo("record 5.2 of this term came back as Gap");
+        assertThat(end.detail()).isEqualTo("record 5.2 of this lead came back as Gap");
     }
 
     @Test

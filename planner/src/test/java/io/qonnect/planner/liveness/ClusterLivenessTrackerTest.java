@@ -77,12 +77,12 @@ class ClusterLivenessTrackerTest {
         appear("a", "b", "c");
         pass(3, "b", "c");
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Suspected);
-        assertThat(changes.get(0).text()).isEqualTo("a is silent for 3 s; nothing new goes there");
+        assertThat(changes.get(0).text()).isEqualTo("a has sent no heartbeats for 3 s; nothing new goes there");
         pass(6, "b", "c");
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Suspected);
         pass(1, "b", "c");
         assertThat(liveness.state("a")).isEqualTo(ClusterState.Lost);
-        assertThat(changes.get(1).text()).isEqualTo("a is silent for 10 s and counts as lost");
+        assertThat(changes.get(1).text()).isEqualTo("a has sent no heartbeats for 10 s and counts as lost");
     }
 
     @Test
@@ -215,7 +215,7 @@ class ClusterLivenessTrackerTest {
         appear("a", "b", "c");
         passWithoutTheApiServerOfA(5);
         pass(5, "b", "c");
-        assertThat(changes.get(1).text()).isEqualTo("a is silent for 10 s and counts as lost");
+        assertThat(changes.get(1).text()).isEqualTo("a has sent no heartbeats for 10 s and counts as lost");
     }
 
     @Test
@@ -283,7 +283,7 @@ class ClusterLivenessTrackerTest {
         assertThat(liveness.state("b")).isEqualTo(ClusterState.Suspected);
         assertThat(kinds()).containsExactly(Kind.Suspected, Kind.Suspected, Kind.MassFailure);
         assertThat(changes.get(2).text())
-                .isEqualTo("2 of 3 clusters are silent at once, more than the share of 0.5; none is declared lost until"
+                .isEqualTo("2 of 3 clusters stopped responding at once, more than the share of 0.5; none is declared lost until"
                         + " they are heard again or an operator resumes");
 
         hear("a");

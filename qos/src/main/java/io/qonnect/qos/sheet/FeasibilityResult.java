@@ -58,7 +58,7 @@ record FeasibilityResult(List<FeasibleCluster> feasible, List<Rejected> rejected
                 ClusterRejection rejection = new ClusterRejection(
                         name,
                         RejectionCode.ALGORITHM_UNKNOWN.text(),
-                        "This version does not know the algorithm that the wish names.");
+                        "This version of QONNECT does not know the algorithm that the application spec names.");
                 rejected.add(new Rejected(rejection, verdict.passed()));
             } else {
                 feasible.add(new FeasibleCluster(

@@ -48,7 +48,7 @@ public final class LeadMetrics {
     private final Map<String, Counter> moves =
             byCause("qonnect.moves", "Components for which another cluster was chosen");
     private final Timer served = Timer.builder("qonnect.wish.served")
-            .description("Time from an accepted wish until all its components are as wished")
+            .description("Time from an accepted application spec until all its components run as specified")
             .serviceLevelObjectives(IntStream.of(
                             100, 250, 500, 1_000, 2_500, 5_000, 10_000, 20_000, 30_000, 60_000, 120_000, 300_000,
                             600_000)

@@ -28,16 +28,16 @@ import java.util.stream.Stream;
  */
 final class StateGauges {
     private final MultiGauge leader = gauge("lead.leader", "Whether this replica leads");
-    private final MultiGauge epoch = gauge("lead.epoch", "Epoch of the newest term in the log of decisions");
+    private final MultiGauge epoch = gauge("lead.epoch", "Epoch of the newest lead in the log of decisions");
     private final MultiGauge massFailure =
-            gauge("mass.failure", "Whether so many clusters are silent that none is replaced");
+            gauge("mass.failure", "Whether so many clusters are not responding that none is replaced");
     private final MultiGauge clusterState =
             gauge("cluster.state", "1 for the state that a cluster is in, 0 for the others");
     private final MultiGauge reportAge = gauge("cluster.report.age.seconds", "Time since the last report of a cluster");
     private final MultiGauge applications = gauge("applications", "Applications that are wanted");
     private final MultiGauge components = gauge("components", "Components by their state");
     private final MultiGauge notAsWished =
-            gauge("component.not.as.wished", "1 for each component that is not as wished");
+            gauge("component.not.as.wished", "1 for each component that does not run as specified");
 
     private final MultiGauge health = gauge("components.by.health", "Components by their health");
     private final MultiGauge unhealthy = gauge("component.unhealthy", "1 for each component that is Degraded or Down");

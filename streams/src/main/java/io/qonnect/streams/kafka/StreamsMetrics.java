@@ -21,17 +21,17 @@ final class StreamsMetrics {
             EventReasons.SPEC_UNCHANGED,
             wishes("unchanged"));
     private static final Counter DEAD_LETTERS = Counter.builder("qonnect.dead.letters")
-            .description("Records that were refused: wishes, registrations and reports")
+            .description("Records that were refused: application specs, registrations and reports")
             .register(Metrics.globalRegistry);
     private static final Counter SHEETS = Counter.builder("qonnect.score.sheets")
-            .description("Score sheets that were written")
+            .description("Scoring results that were written")
             .register(Metrics.globalRegistry);
 
     private StreamsMetrics() {}
 
     private static Counter wishes(String outcome) {
         return Counter.builder("qonnect.wishes")
-                .description("Wishes that Intake has read")
+                .description("Application specs that validation has read")
                 .tag("outcome", outcome)
                 .register(Metrics.globalRegistry);
     }

@@ -96,7 +96,7 @@ public final class ClaimRetention {
                     ObjectAction.Kind.Retained,
                     ref,
                     "is not deleted, because " + user.text()
-                            + " mounts it. Delete the claim when nothing needs its data");
+                            + " mounts it. Delete the PVC when nothing needs its data");
         }
     }
 

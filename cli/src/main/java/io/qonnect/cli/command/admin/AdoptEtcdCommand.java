@@ -68,7 +68,7 @@ public final class AdoptEtcdCommand extends BaseCommand {
             gateway.revokeLeaseOf(LeaderElectionKeys.leader(systemId));
             console()
                     .data("The base epoch in etcd is " + epoch + " now (was " + base
-                            + "): the next term's epoch is above it.");
+                            + "). The next lead gets a higher epoch.");
         }
         console().suggestNext("get leads");
         return ExitCode.OK;

@@ -83,7 +83,7 @@ public final class RestoreCommand extends BaseCommand {
     @Option(
             names = "--allow-empty-data",
             description =
-                    "Also restore applications whose `data` no cluster reports, or that have claims which the backup lacks. Components may start on empty claims, and newer claims are deleted.")
+                    "Also restore applications whose `data` no cluster reports, or that have PVCs which the backup lacks. Components may start on empty PVCs, and newer PVCs are deleted.")
     boolean allowEmptyData;
 
     @Mixin

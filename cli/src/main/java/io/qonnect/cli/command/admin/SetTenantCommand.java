@@ -83,7 +83,7 @@ public final class SetTenantCommand extends BaseCommand {
     @Option(
             names = "--storage",
             paramLabel = "QUANTITY",
-            description = "The most storage that its claims request, such as 100Gi.")
+            description = "The most storage that its PVCs request, such as 100Gi.")
     @Nullable
     String storage;
 

@@ -40,7 +40,7 @@ final class ComponentSummary {
         return claims.isEmpty()
                 ? "free to move"
                 : (component.data() == null ? "pinned by" : "moves with")
-                        + (claims.size() == 1 ? " the claim " : " the claims ")
+                        + (claims.size() == 1 ? " the PVC " : " the PVCs ")
                         + String.join(", ", claims);
     }
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         name = "rollback",
         description = {
             "Publishes an earlier version of an application again, with its Secrets, as a new generation.",
-            "It also brings back a deleted application, with the claims that agents still keep."
+            "It also brings back a deleted application, with the PVCs that agents still keep."
         },
         footer = {
             "",

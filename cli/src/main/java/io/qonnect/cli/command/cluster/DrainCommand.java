@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "A component serves there until its new copy is available and its consumers use it. What fits"
                     + " nowhere else stays, and running Jobs are left to finish. The copy of a site (clusters: All) is stopped, not moved."
                     + " A component with `data` takes its data along, and is stopped for a while."
-                    + " Exit code 0: the cluster is empty; 4: copies or claims are left, with "
+                    + " Exit code 0: the cluster is empty; 4: copies or PVCs are left, with "
                     + "reasons."
         },
         footer = {"", "Example:", "  qonnect drain fog-cost --wait --timeout 10m"})

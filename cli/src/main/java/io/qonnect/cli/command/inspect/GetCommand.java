@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "get",
-        description = "Lists apps, components, sites, pods, claims, clusters, leads, sources or tenants.",
+        description = "Lists apps, components, sites, pods, claims (PersistentVolumeClaims), clusters, leads, sources or tenants.",
         footer = {
             "",
             "Examples:",

@@ -101,7 +101,7 @@ abstract class ListingCommand extends BaseCommand {
         if (kind.labels() == null && (selection.hasSelector() || showLabels || !labelColumns.isEmpty())) {
             throw RequestFailed.usage(
                     "A " + kind.noun()
-                            + " has no labels. Clusters have, and so have applications with their components, pods and claims.");
+                            + " has no labels. Clusters have, and so have applications with their components, pods and PVCs.");
         }
         if (connection.isServed()
                 && (labelColumns.size() > MAX_LABEL_COLUMNS

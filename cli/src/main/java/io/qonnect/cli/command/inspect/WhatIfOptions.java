@@ -35,7 +35,7 @@ final class WhatIfOptions {
             paramLabel = "CLUSTER",
             split = ",",
             converter = ClusterNameConverter.class,
-            description = "The cluster falls silent and does not return.")
+            description = "The cluster stops sending heartbeats and does not return.")
     List<String> lost = new ArrayList<>();
 
     @Option(

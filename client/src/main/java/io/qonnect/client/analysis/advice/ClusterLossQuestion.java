@@ -176,7 +176,7 @@ record ClusterLossQuestion(String subject) implements AdviceQuestion {
         List<String> commands = helped.stream().flatMap(List::stream).toList();
         String change = helped.isEmpty()
                 ? "Neither a further tier nor a second cluster would help. Plan for the outage, or remove what keeps the components in "
-                        + subject + ", such as a cluster name, a tenant's limit or a claim with data."
+                        + subject + ", such as a cluster name, a tenant's limit or a PVC with data."
                 : best.change()
                         + (helped.size() == down.size()
                                 ? " Then nothing stays down."

@@ -25,7 +25,7 @@ final class ApplicationStatusChecks {
                 ? Optional.empty()
                 : Optional.of(Finding.ok(
                         Area.applications,
-                        "Deleted claims whose data is still kept: " + expiring + "; `"
+                        "Deleted PVCs whose data is still kept: " + expiring + "; `"
                                 + snapshot.commands().of("get claims") + "` says until when."));
     }
 
@@ -99,7 +99,7 @@ final class ApplicationStatusChecks {
                 finding.withDetail(found)
                         .withFound(
                                 component
-                                        + " has Secrets, and its cluster is allowed only by a label that the cluster claims for itself.");
+                                        + " has Secrets, and its cluster is allowed only by a label that the cluster reports about itself.");
             default -> finding;
         };
     }

@@ -50,8 +50,8 @@ final class ClusterChecks {
                         incidents.stream().noneMatch(incident -> incident.runbook() == RunbookEntry.MASS_FAILURE))
                 .ifPresent(message -> findings.add(Finding.problem(
                                 Area.clusters,
-                                "Nothing fails over, because too many clusters fell silent at once.",
-                                "Look for what the silent clusters share. If they are really gone: `"
+                                "Nothing fails over, because too many clusters stopped responding at once.",
+                                "Look for what these clusters have in common. If they are really gone: `"
                                         + snapshot.commands().of("resume") + "`.",
                                 RunbookEntry.MASS_FAILURE)
                         .withDetail(message + ".")

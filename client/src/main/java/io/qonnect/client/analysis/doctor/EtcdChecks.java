@@ -97,7 +97,7 @@ final class EtcdChecks {
                                     + snapshot.commands().of("adopt-etcd " + systemId + " --etcd " + member.endpoint())
                                     + "`.",
                             RunbookEntry.EPOCH_FLOOR)
-                    .withDetail("etcd numbers terms too low: the " + (holder == null ? "next" : "present")
+                    .withDetail("etcd gives leads too low an epoch: the " + (holder == null ? "next" : "present")
                             + " epoch is " + epoch + ", and the log of decisions has " + highest + " already."));
         }
     }

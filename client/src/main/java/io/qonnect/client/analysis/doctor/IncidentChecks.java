@@ -141,7 +141,7 @@ final class IncidentChecks {
 
     private @Nullable String cause() {
         if (failoversHeld) {
-            return "So many clusters fell silent at once that the network may be at fault. QONNECT therefore replaces nothing by itself.";
+            return "So many clusters stopped responding at once that the network may be at fault. QONNECT therefore replaces nothing by itself.";
         }
         return incident.state() == Incident.State.Ended
                 ? "Nothing is down any more, but fewer clusters are left for the next failure."
@@ -157,7 +157,7 @@ final class IncidentChecks {
                             ? " was lost, and is back"
                             : snapshot.view().isRevoked(incident.cluster())
                                     ? " is revoked"
-                                    : lost ? " is lost" : " is silent");
+                                    : lost ? " is lost" : " is not responding");
         }
         return wholeTier()
                         .map(tier -> "All " + tier + " clusters")
@@ -165,7 +165,7 @@ final class IncidentChecks {
                                 clusters.size() <= MAX_NAMED
                                         ? "The clusters " + OutageSentences.list(List.copyOf(clusters))
                                         : clusters.size() + " clusters")
-                + (incident.clusterBack() ? " were lost, and are back" : lost ? " are lost" : " are silent");
+                + (incident.clusterBack() ? " were lost, and are back" : lost ? " are lost" : " are not responding");
     }
 
     /** Returns the tier that consists of exactly these clusters. */

@@ -53,7 +53,7 @@ final class LeadChecks {
                             term.lead() + (member.isPresent() ? " leads; it took over " : " led last; it took over ")
                                     + ago(term, snapshot) + " ago.")
                     .withDetail("Epoch " + term.epoch() + "; " + DisplayFormatter.count(term.decisions(), "decision")
-                            + " in its term."));
+                            + " since it began to lead."));
         }
         return findings;
     }
@@ -77,7 +77,7 @@ final class LeadChecks {
                             "Look again in some seconds. If it stays so, see what it says: "
                                     + snapshot.logLocation(holder.name()) + ".",
                             RunbookEntry.TERM_ENDED)
-                    .withDetail("It holds the lease of epoch " + epoch + ", and has not begun its term."));
+                    .withDetail("It holds the lease of epoch " + epoch + ", and has not begun to lead."));
         }
     }
 

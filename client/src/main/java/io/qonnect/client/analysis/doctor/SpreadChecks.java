@@ -52,7 +52,7 @@ final class SpreadChecks {
         Finding finding = Finding.warning(
                         Finding.Area.applications,
                         found,
-                        "Bring the silent sites back, or go on without them: " + resume + ".",
+                        "Bring back the sites that are not responding, or go on without them: " + resume + ".",
                         RunbookEntry.ROLLOUT_STALLED)
                 .withHarm(Harm.atRisk)
                 .withSubjects(application)
@@ -117,7 +117,7 @@ final class SpreadChecks {
                                 .toList());
             case CopiesMissing ->
                 (SlotSentences.inState(SlotState.Pending, component.slots()).isEmpty()
-                                ? degraded.withAction("Wait: if a cluster stays silent, another one takes its place. "
+                                ? degraded.withAction("Wait: if a cluster still does not respond, another one takes its place. "
                                         + sites + " says how far that is.")
                                 : degraded)
                         .withRunbook(RunbookEntry.TOO_FEW_CLUSTERS);

@@ -139,7 +139,7 @@ public final class IncidentFinder {
                         ? "it stays in " + victim.cluster() + " for its tolerationSeconds"
                         : halted
                                 ? "nothing leaves " + victim.cluster() + " while failovers are halted"
-                                : "it is replaced if " + victim.cluster() + " stays silent";
+                                : "it is replaced if " + victim.cluster() + " does not respond soon";
         return new Incident.Down(
                 key.application(),
                 key.component(),

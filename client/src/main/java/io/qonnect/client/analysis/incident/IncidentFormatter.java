@@ -21,7 +21,7 @@ final class IncidentFormatter {
                     + (!work ? "" : one ? ", and is back" : ", and are back");
         }
         boolean lost = hasDowned || clusters.stream().allMatch(view.silences()::isLost);
-        return names(clusters) + (one ? " is " : " are ") + (lost ? "lost" : "silent");
+        return names(clusters) + (one ? " is " : " are ") + (lost ? "lost" : "not responding");
     }
 
     /** Names one or two clusters, and counts more. */
@@ -50,7 +50,7 @@ final class IncidentFormatter {
                     + ".");
         }
         if (halted) {
-            sentences.add("So many clusters fell silent at once that failovers are halted.");
+            sentences.add("So many clusters stopped responding at once that failovers are halted.");
         }
         return String.join(" ", sentences);
     }

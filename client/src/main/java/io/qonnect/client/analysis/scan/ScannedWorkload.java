@@ -30,7 +30,7 @@ record ScannedWorkload(String namespace, String release, int replicas, JsonNode 
                         spec.path("volumeClaimTemplates")
                                 .valueStream()
                                 .map(claim -> claim.at("/metadata/name").asText()))
-                .forEach(claim -> pins.add("claim " + claim));
+                .forEach(claim -> pins.add("PVC " + claim));
         object.at("/metadata/ownerReferences")
                 .forEach(owner -> pins.add("owned by a " + owner.path("kind").asText()));
         pins.addAll(refusals(kind, object));

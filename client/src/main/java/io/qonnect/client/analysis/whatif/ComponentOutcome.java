@@ -96,7 +96,7 @@ record ComponentOutcome(
         remarks.addAll(TrafficOutcome.remarks(
                 all.stream().flatMap(one -> one.traffic().stream()).toList()));
         doubt(all, Charge::estimated, "on estimates").ifPresent(remarks::add);
-        doubt(all, Charge::stale, "on the last values of sources that have fallen silent")
+        doubt(all, Charge::stale, "on the last values of sources that have stopped sending readings")
                 .ifPresent(remarks::add);
         return remarks;
     }

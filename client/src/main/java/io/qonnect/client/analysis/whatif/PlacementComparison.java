@@ -251,7 +251,7 @@ final class PlacementComparison {
                         && drained.contains(kept.cluster())
                         && !decision.isOldCopy(kept))
                 .forEach(kept -> blocked.add(new WhatIfAnswer.Blocked(
-                        key, component, kept.cluster(), "it left its data there, in its claims " + kept.claims())));
+                        key, component, kept.cluster(), "it left its data there, in its PVCs " + kept.claims())));
         return blocked;
     }
 

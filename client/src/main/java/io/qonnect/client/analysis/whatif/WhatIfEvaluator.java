@@ -97,7 +97,7 @@ public final class WhatIfEvaluator {
         }
         if (with.massFailure()) {
             remarks.add(
-                    "More than half of the clusters would be silent at once, so nothing would move until an operator"
+                    "More than half of the clusters would stop responding at once, so nothing would move until an operator"
                             + " runs resume. The answer shows what happens then.");
         }
         with.preempted().forEach((component, cluster) -> {

@@ -76,7 +76,7 @@ public final class ServerDryRun {
         Optional<Decision> before = Optional.ofNullable(input.decisions().get(application));
         DryRunLead.PlannedDecision after = new DryRunLead(input, Instant.now())
                 .decide(input.accepted(application, wanted).withTransfers(admitted.transfersOrNone()))
-                .orElseThrow(() -> RequestFailed.notAccepted("The lead cannot decide on this wish now."));
+                .orElseThrow(() -> RequestFailed.notAccepted("The lead cannot decide on this application spec now."));
         DryRunResult result = DryRunResult.of(before, after, Optional.of(wanted), input.clusters());
         Optional<ApplicationSpec> inForce = CurrentSpec.of(application, dryRunInput.wishes());
         BiPredicate<ComponentSpec, ComponentSpec> shareCluster = (old, next) -> before.isPresent()

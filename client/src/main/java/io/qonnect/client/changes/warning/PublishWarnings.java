@@ -65,7 +65,7 @@ public final class PublishWarnings {
     public static Optional<Warning> ofDestroyedClaims(List<ObjectDeletion> deletions) {
         return Optional.of(ObjectDeletion.destroyedClaims(deletions))
                 .filter(claims -> !claims.isEmpty())
-                .map(claims -> WarningCode.CLAIMS_DELETED.of(claims.size() == 1 ? "claim" : "claims", claims));
+                .map(claims -> WarningCode.CLAIMS_DELETED.of(claims.size() == 1 ? "PVC" : "PVCs", claims));
     }
 
     /** Returns one warning on the containers of pods that request neither CPU nor memory. */

@@ -118,7 +118,7 @@ record ServiceReachabilityCheck(
                 .whyUnusable(calling.proxyPaths().hasProxy(own.name()), from, service, provider.name(), chosen);
         Optional<String> noWay = reachability.whyNoPath(service, from, chosen).or(() -> unusable);
         Optional<String> dropped = dropped(provider, chosen, calling, own, from, service);
-        String obstacle = noWay.map(why -> "have no way to " + chosen + ": " + why)
+        String obstacle = noWay.map(why -> "have no network path to " + chosen + ": " + why)
                 .or(() -> dropped)
                 .or(() -> shadowed(service, from))
                 .orElseGet(() -> whyNotDelivered(reachability, service, from, chosen, provider));

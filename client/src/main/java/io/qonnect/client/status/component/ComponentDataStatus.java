@@ -96,7 +96,7 @@ public record ComponentDataStatus(
     public record OldClaims(String cluster, Instant until) {
         /** Returns a clause whose subject is the component. */
         public String describe() {
-            return "keeps old claims in " + cluster + " until " + until.truncatedTo(ChronoUnit.SECONDS);
+            return "keeps old PVCs in " + cluster + " until " + until.truncatedTo(ChronoUnit.SECONDS);
         }
     }
 

@@ -214,7 +214,7 @@ public record AppExplanation(
      * Returns a sentence that names the PersistentVolumeClaims that a component left in a cluster where it ran before.
      */
     public static String describeDataLeft(RetainedVolumeClaims kept) {
-        return kept.component() + " left data in " + kept.cluster() + ", in its claims " + kept.claims()
+        return kept.component() + " left data in " + kept.cluster() + ", in its PVCs " + kept.claims()
                 + ": they stay until it is deleted.";
     }
 }

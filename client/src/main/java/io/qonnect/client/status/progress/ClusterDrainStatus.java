@@ -47,7 +47,7 @@ public final class ClusterDrainStatus {
             decision.kept().stream()
                     .filter(k -> k.cluster().equals(cluster) && !decision.isOldCopy(k))
                     .forEach(k -> retainedClaimLines.add(DisplayFormatter.app(application) + " " + k.component()
-                            + " left its data there, in its claims " + k.claims()));
+                            + " left its data there, in its PVCs " + k.claims()));
             decision.undeclared().stream()
                     .filter(copy -> copy.cluster().equals(cluster))
                     .forEach(copy -> retainedClaimLines.add(DisplayFormatter.app(application) + " " + copy.component()

@@ -17,11 +17,11 @@ public record PlacementRisk(Kind kind, String component, String object, String m
         /** A version that an earlier release accepted uses a claim that its component does not list. */
         UnlistedClaim(
                 RunbookEntry.UNLISTED_CLAIM,
-                "Publish it again, so that it waits for its data. If the claim is `SameEverywhere` or `Disposable`, say so under `spec.claims`."),
+                "Publish it again, so that it waits for its data. If the PVC is `SameEverywhere` or `Disposable`, say so under `spec.claims`."),
         /** Two components that use one claim run in different clusters. */
         ClaimElsewhere(
                 RunbookEntry.CLAIM_ELSEWHERE,
-                "Allow both components in one cluster, and publish it again. If the claim is `SameEverywhere`, say so under `spec.claims`."),
+                "Allow both components in one cluster, and publish it again. If the PVC is `SameEverywhere`, say so under `spec.claims`."),
         /** A policy, a traffic rule or an autoscaler is not in the cluster of the pods that it applies to. */
         PolicyElsewhere(RunbookEntry.POLICY_ELSEWHERE, "Publish it again; the object then goes where the pods run."),
         /** Pods run without the proxy that they ask for, had elsewhere, or need for their access policies. */
@@ -45,7 +45,7 @@ public record PlacementRisk(Kind kind, String component, String object, String m
         /** A workload of another application mounts a claim of a component with {@code data}. */
         ForeignClaimUser(
                 RunbookEntry.FOREIGN_CLAIM_USER,
-                "Publish both applications with that change, or let the workload use a Service instead of the claim.");
+                "Publish both applications with that change, or let the workload use a Service instead of the PVC.");
 
         private final RunbookEntry runbook;
         private final String remedy;

@@ -92,8 +92,8 @@ public final class PlacementRiskFinder {
                     Kind.ClaimElsewhere,
                     split.component(),
                     CLAIM + split.claim(),
-                    split.component() + " in " + clusters.get(split.component()) + " mounts the claim "
-                            + split.claim() + ", but " + split.other() + " has that claim in "
+                    split.component() + " in " + clusters.get(split.component()) + " mounts the PVC "
+                            + split.claim() + ", but " + split.other() + " has that PVC in "
                             + clusters.get(split.other()) + ", so they do not see the same data."));
         }
     }
@@ -115,7 +115,7 @@ public final class PlacementRiskFinder {
                     Kind.UnlistedClaim,
                     component,
                     CLAIM + claim,
-                    component + " in " + cluster + " uses the claim " + DisplayFormatter.plain(claim)
+                    component + " in " + cluster + " uses the PVC " + DisplayFormatter.plain(claim)
                             + " without listing it, in a version that an earlier release accepted. A failover still"
                             + " starts " + component + " elsewhere without that data."));
         }

@@ -104,7 +104,7 @@ public final class SpecDiffGenerator {
             lines.add("# confined by its tenant to " + String.join(", ", limit));
         }
         if (!spec.followsUse() && other != null && other.followsUse() && spec.dependsOnUse()) {
-            lines.add("# accepted by an earlier release: placement ignores the claims and policies that pods use");
+            lines.add("# accepted by an earlier release: placement ignores the PVCs and policies that pods use");
         }
         if (other != null && spec.leavesMeshObjects() && !other.leavesMeshObjects()) {
             lines.add("# accepted by an earlier release: mesh objects stay with the components that list them");

@@ -83,7 +83,7 @@ class DataChecksTest {
 
     @Test
     void anObstacleIsAFindingBeforeAnyMove() {
-        federation.measure("the claim data-db-0 is being deleted");
+        federation.measure("the PVC data-db-0 is being deleted");
 
         assertThat(findings(0)).extracting(Finding::runbook).containsExactly(RunbookEntry.DATA_CANNOT_MOVE);
     }

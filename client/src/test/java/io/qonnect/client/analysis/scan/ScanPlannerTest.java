@@ -83,7 +83,7 @@ class ScanPlannerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-    shop | volumes: [{name: v, persistentVolumeClaim: {claimName: files}}], | claim files
+    shop | volumes: [{name: v, persistentVolumeClaim: {claimName: files}}], | PVC files
     shop | hostNetwork: true, | refused: hostNetwork
     kube-system | '' | refused: namespace
     """)

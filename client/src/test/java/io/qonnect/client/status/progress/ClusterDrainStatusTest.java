@@ -150,7 +150,7 @@ class ClusterDrainStatusTest {
         barrier();
         decide("shop", List.of(), List.of(), List.of(), List.of(new RetainedVolumeClaims("store", "fog-cost", "data")));
 
-        String left = "shop store left its data there, in its claims data";
+        String left = "shop store left its data there, in its PVCs data";
         assertDrain(Outcome.DataLeft);
         assertThat(leaving().sentences()).hasSize(2).endsWith(left);
         assertThat(ClusterDrainStatus.of(view, "fog-cost").isEmpty()).isFalse();

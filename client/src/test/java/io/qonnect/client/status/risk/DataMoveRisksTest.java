@@ -71,9 +71,9 @@ class DataMoveRisksTest {
 
     @Test
     void namesAnObstacleUntilItIsGone() {
-        federation.measure("the claim data-db-0 is being deleted.");
+        federation.measure("the PVC data-db-0 is being deleted.");
 
-        assertEveryPreviewSays(WarningCode.DATA_OBSTACLE.of("db", "the claim data-db-0 is being deleted"));
+        assertEveryPreviewSays(WarningCode.DATA_OBSTACLE.of("db", "the PVC data-db-0 is being deleted"));
         assertThat(risks()).extracting(PlacementRisk::kind).containsExactly(PlacementRisk.Kind.DataCannotMove);
         assertThat(Objects.requireNonNull(federation.db().data()).obstacle()).endsWith("deleted");
 
@@ -94,7 +94,7 @@ class DataMoveRisksTest {
 
     @Test
     void aWorkloadThatTheAgentReportsTooIsOneRisk() {
-        federation.show(backup("shop", "data-db-0")).measure("the CronJob dump mounts the claim data-db-0");
+        federation.show(backup("shop", "data-db-0")).measure("the CronJob dump mounts the PVC data-db-0");
 
         assertThat(risks()).extracting(PlacementRisk::kind).containsExactly(PlacementRisk.Kind.DataCannotMove);
         federation.measure(null);

@@ -18,13 +18,13 @@ public record ObjectReplacement(String kind, String name, String fields, Strateg
         /** The old pods keep running under another workload until the new ones are available. */
         SideBySide("its old pods serve until the new ones are available"),
         /** The new workload takes over the old pods and replaces them one by one, as in any roll-out. */
-        Rolling("its pods are replaced one by one, and claims stay"),
+        Rolling("its pods are replaced one by one, and PVCs stay"),
         /** The new pods start once the last old one has ended. */
-        StopFirst("its old pods end before the new ones start, so it is down for a moment; claims stay"),
+        StopFirst("its old pods end before the new ones start, so it is down for a moment; PVCs stay"),
         /** The new object is created right after the old one is deleted. */
         AtOnce("it is missing for a moment"),
         /** The object holds data and is not replaced. */
-        Kept("it stays as it is, with its data. To change it, use a claim of another name and copy the data");
+        Kept("it stays as it is, with its data. To change it, use a PVC of another name and copy the data");
 
         private final String meaning;
 

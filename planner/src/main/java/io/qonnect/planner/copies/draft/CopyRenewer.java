@@ -45,7 +45,7 @@ public final class CopyRenewer {
                     if (!draft.isNewlyPlaced(slot)) {
                         draft.grow(copy, component);
                     }
-                    copy.transitionTo(CopyState.Preparing, target + " returned; the newest wish is tried there");
+                    copy.transitionTo(CopyState.Preparing, target + " returned; the newest version is tried there");
                     draft.update(copy);
                 }
             }
@@ -62,7 +62,7 @@ public final class CopyRenewer {
             if (!draft.hasCause()) {
                 draft.addCause(
                         DecisionCause.WishChanged,
-                        "the wish of generation " + draft.input.wish().generation() + " is newer");
+                        "the spec of generation " + draft.input.wish().generation() + " is newer");
             }
         }
     }

@@ -101,7 +101,7 @@ public final class ComponentData {
      * Returns the explanation for placing a component in the cluster that holds its data, where no scores are compared.
      */
     public static List<String> choiceReasons(String component, String home) {
-        return List.of(component + " -> " + home + ": its data is there, in its claims, so nothing is compared.");
+        return List.of(component + " -> " + home + ": its data is there, in its PVCs, so nothing is compared.");
     }
 
     /**

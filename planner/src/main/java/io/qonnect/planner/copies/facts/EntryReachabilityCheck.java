@@ -86,7 +86,7 @@ public final class EntryReachabilityCheck {
                 .map(why -> new ClusterRejection(
                         to,
                         PendingComponent.NO_NETWORK_PATH,
-                        entry + " in " + from + " has no way to " + to + ": " + why)));
+                        entry + " in " + from + " has no network path to " + to + ": " + why)));
     }
 
     /** Whether an entry in one cluster can reach all the Services that it calls on a component in another cluster. */

@@ -133,7 +133,7 @@ public final class MeshPlacement {
                 .flatMap(service -> paths
                         .whyUnusable(callerProxy, from, service, provider, to)
                         .map(why ->
-                                caller + " in " + from + " has no way to " + service.name() + " in " + to + ": " + why)
+                                caller + " in " + from + " has no network path to " + service.name() + " in " + to + ": " + why)
                         .stream());
     }
 

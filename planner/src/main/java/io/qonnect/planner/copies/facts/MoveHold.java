@@ -71,8 +71,8 @@ public record MoveHold(PendingReason reason, String cause, String duration) {
                 .findFirst()
                 .map(claim -> new MoveHold(
                         PendingReason.DATA_KEPT,
-                        "its pods use the claim " + claim + " there",
-                        "with the claim " + claim + " that its pods use. If the claim is the same in every cluster or"
+                        "its pods use the PVC " + claim + " there",
+                        "with the PVC " + claim + " that its pods use. If the PVC is the same in every cluster or"
                                 + " may be lost, say so under spec.claims"));
     }
 

@@ -26,7 +26,7 @@ public final class SharedClaims {
 
         /** Explains where the claim is, as a sentence about {@code follower} without a full stop. */
         public String describe(String follower) {
-            return follower + " shares a claim with " + component + ", which runs in " + cluster;
+            return follower + " shares a PVC with " + component + ", which runs in " + cluster;
         }
     }
 

@@ -90,7 +90,7 @@ public final class SlotConnections {
                         ? new ClusterRejection(
                                 from,
                                 PendingComponent.NO_NETWORK_PATH,
-                                caller + " in " + from + " has no way to " + call.target() + " in "
+                                caller + " in " + from + " has no network path to " + call.target() + " in "
                                         + String.join(" or ", known))
                         : tooFar(caller, from, call.target(), call.maxLatency()));
     }

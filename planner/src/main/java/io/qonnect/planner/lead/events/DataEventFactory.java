@@ -122,7 +122,7 @@ final class DataEventFactory {
                                 : name + " " + figures.describe())
                         + now.leftovers().stream()
                                 .filter(left -> move.source().equals(left.cluster()))
-                                .map(left -> ". Its old claims in " + move.source() + " stay until "
+                                .map(left -> ". Its old PVCs in " + move.source() + " stay until "
                                         + left.until().truncatedTo(ChronoUnit.SECONDS))
                                 .findFirst()
                                 .orElse(""));
@@ -154,7 +154,7 @@ final class DataEventFactory {
                     Severity.Normal,
                     EventReasons.OLD_CLAIMS_EXPIRED,
                     cluster,
-                    "the old claims of " + name + " in " + cluster + " are no longer needed, and are being deleted");
+                    "the old PVCs of " + name + " in " + cluster + " are no longer needed, and are being deleted");
         }
     }
 

@@ -252,7 +252,7 @@ public final class DecisionEventFactory {
         Set<RetainedVolumeClaims> known = Set.copyOf(before);
         for (RetainedVolumeClaims left : next.kept()) {
             if (!known.contains(left) && !next.isOldCopy(left) && next.transfer(left.component()) == null) {
-                String text = left.component() + " left its data in " + left.cluster() + ", in its claims "
+                String text = left.component() + " left its data in " + left.cluster() + ", in its PVCs "
                         + left.claims() + ": they stay until it is deleted";
                 events.add(event(
                         next.at(),
@@ -275,7 +275,7 @@ public final class DecisionEventFactory {
                     && !next.data().containsKey(left.component())) {
                 String home = old == null ? null : old.homes().get(left.component());
                 String text = left.component() + " starts in " + left.cluster()
-                        + " with the data that it left there, in its claims " + left.claims()
+                        + " with the data that it left there, in its PVCs " + left.claims()
                         + (home == null || home.equals(left.cluster())
                                 ? ""
                                 : ". That data is outdated: the newest is in " + home);

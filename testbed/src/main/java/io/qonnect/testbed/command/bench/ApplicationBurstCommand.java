@@ -41,7 +41,7 @@ final class ApplicationBurstCommand implements Callable<Integer> {
             names = "--app",
             paramLabel = "APP",
             defaultValue = "small",
-            description = "small (one Deployment) or bookinfo (the example, its wishes in turn); default small.")
+            description = "small (one Deployment) or bookinfo (the example, with each of its weights in turn); default small.")
     App app = App.small;
 
     @Mixin

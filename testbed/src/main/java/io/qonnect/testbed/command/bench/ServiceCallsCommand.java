@@ -27,7 +27,7 @@ final class ServiceCallsCommand implements Callable<Integer> {
             names = "--moves",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How many on each way; default 100.")
+            description = "How many on each network path; default 100.")
     int moves;
 
     @Option(

@@ -117,7 +117,7 @@ public final class DemoCommand extends TestbedCommand.Demo {
         console.message(
                 DemoOutputFormatter.fit(
                         "Starting " + flags.members()
-                                + " clusters in cloud, fog and edge, with Kafka, etcd and QONNECT. Their watts and prices are those of the testbed in the QONNECT paper ..."));
+                                + " clusters in cloud, fog and edge, with Kafka, etcd and QONNECT. Their watts and prices are example values ..."));
         try (TemporaryFederation temporary = TemporaryFederation.start(
                         "demo", flags, console, options -> options.withMetrics(keep), verbose);
                 DemoScenario scenario = new DemoScenario(

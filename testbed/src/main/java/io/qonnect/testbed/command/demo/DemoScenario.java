@@ -126,9 +126,9 @@ final class DemoScenario implements AutoCloseable {
         client.removeDeclaredCarbon();
         night(); // publish carbon readings now, so that `report` has values for the whole demonstration
         users.begin();
-        step("the wish changes to cost", Requirements.moved(Objective.cost), () -> client.wish(Objective.cost));
+        step("the objective changes to cost", Requirements.moved(Objective.cost), () -> client.wish(Objective.cost));
         step(
-                "the wish changes to performance",
+                "the objective changes to performance",
                 Requirements.moved(Objective.performance),
                 () -> client.wish(Objective.performance));
         String victim = places.getOrDefault(
@@ -177,7 +177,7 @@ final class DemoScenario implements AutoCloseable {
         // have few clusters, so the earlier failover has already moved the components to the best cluster for energy.
         // The objective of such a run is therefore cost.
         Objective wish = users == SimulatedUsers.NONE ? Objective.energy : Objective.cost;
-        step("lead " + lead + " is killed, and the wish changes to " + wish, Requirements.moved(wish), () -> {
+        step("lead " + lead + " is killed, and the objective changes to " + wish, Requirements.moved(wish), () -> {
             faults.kill(lead);
             client.wish(wish);
         });
@@ -214,7 +214,7 @@ final class DemoScenario implements AutoCloseable {
         night();
         Instant dawn = Instant.now();
         step(
-                "the sun rises over " + sunny.get() + ", and the wish is least carbon",
+                "the sun rises over " + sunny.get() + ", and the objective is least carbon",
                 Requirements.drawnTo(sunny.get()),
                 () -> {
                     client.publishReading(SimulatedCarbonCurves.sunrise(sunny.get(), dawn));

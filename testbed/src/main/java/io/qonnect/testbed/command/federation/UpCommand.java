@@ -205,7 +205,7 @@ public final class UpCommand extends TestbedCommand.Up {
         console.message(
                 example != null
                         ? ExampleWorld.named(example).notice()
-                        : "These are the clusters of the paper's testbed. Their carbon and latency are declared, so readings of them are ignored until you run: "
+                        : "These are example clusters. Their carbon and latency are declared, so readings of them are ignored until you run: "
                                 + console.commands().of("set cluster NAME carbon= latency="));
         console.suggestNext(
                 example != null ? "report --since 7d" : "publish -f " + ExampleApplication.bookinfo() + " --wait");

@@ -110,7 +110,7 @@ final class RepairingOperator {
     private void deleteClaimsIfAsked(WriteLedger ledger, SimComponent site, DataStatus status) {
         String refusal = site.refusal();
         for (SimVolume volume : site.volumes.values()) {
-            String named = "the claim " + volume.name + " ";
+            String named = "the PVC " + volume.name + " ";
             boolean blocksStart = ledger.isGivenUp() && refusal != null && refusal.contains(named);
             boolean blocksMove = (volume.unsaved || volume.abandoned)
                     && !site.cluster.name.equals(ledger.home())

@@ -42,7 +42,7 @@ public final class HookRemarks {
                 .forEach(
                         names -> remarks.add(
                                 "The hooks of the components " + String.join(", ", names)
-                                        + " do not wait for each other. If their order matters, select them and their claims in one component."));
+                                        + " do not wait for each other. If their order matters, select them and their PVCs in one component."));
         if (spec.components().stream().anyMatch(ComponentSpec::adopt)
                 && Stream.of(HookStage.PreInstall, HookStage.PostInstall)
                         .anyMatch(stage -> !runners(spec, stage).isEmpty())) {

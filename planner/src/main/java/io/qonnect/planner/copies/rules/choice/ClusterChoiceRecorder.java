@@ -184,7 +184,7 @@ final class ClusterChoiceRecorder {
                 .filter(hold -> pick.kind() == SelectionResult.Kind.Stay)
                 .map(MoveHold::cause)
                 .or(() -> SharedClaims.partnerOf(draft, component.name())
-                        .map(partner -> "it shares a claim with " + partner.component() + " there"))
+                        .map(partner -> "it shares a PVC with " + partner.component() + " there"))
                 .or(() -> Optional.ofNullable(component.movedTo())
                         .filter(chosen -> chosen.equals(cluster))
                         .map(chosen -> ClusterChoiceExplainer.BY_HAND));

@@ -98,7 +98,7 @@ final class PendingExplainer {
         int times = Math.max(before, failures.size());
         String text =
                 SlotSet.describe(draft, slot) + " failed " + (times == 1 ? "" : times + " times ") + "and is left alone"
-                        + (started == null ? "" : " in " + started) + " until its wish changes"
+                        + (started == null ? "" : " in " + started) + " until its spec changes"
                         + (failures.isEmpty() ? "" : ": " + String.join("; ", failures.values()));
         return PendingComponent.of(slot, Map.of(PendingReason.REPEATEDLY_FAILED.code(), times), text);
     }
@@ -120,7 +120,7 @@ final class PendingExplainer {
         draft.markPending(
                 Slot.first(name),
                 PendingReason.DATA_KEPT,
-                causeAtHome(draft, scores, pick, home) + "; the data of " + name + " is there, in its claims: it "
+                causeAtHome(draft, scores, pick, home) + "; the data of " + name + " is there, in its PVCs: it "
                         + (runs ? "stays" : "waits for " + home)
                         + (DataMoves.settings(draft, name).isPresent()
                                 ? ". Its data can move only while it runs there"

@@ -86,9 +86,9 @@ public final class ApplicationTakeOverRule {
         if (dataClusters.size() > 1) {
             keepPending(
                     PendingReason.DATA_KEPT,
-                    "the claims of " + name + " have their data in " + String.join(" and in ", dataClusters)
-                            + ", and a component runs in one cluster. Keep the claims in separate components, or name one cluster under the"
-                            + " clusterAffinity of " + name + ": its other claims then start empty");
+                    "the PVCs of " + name + " have their data in " + String.join(" and in ", dataClusters)
+                            + ", and a component runs in one cluster. Keep the PVCs in separate components, or name one cluster under the"
+                            + " clusterAffinity of " + name + ": its other PVCs then start empty");
             return;
         }
         dataClusters.forEach(cluster -> draft.data.setHome(name, cluster));

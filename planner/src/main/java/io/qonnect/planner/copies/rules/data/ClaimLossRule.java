@@ -42,7 +42,7 @@ public final class ClaimLossRule {
             String known = ids.get(name);
             if (known != null && !known.equals(claim.id()) && !claim.replaced()) {
                 lost.add(name);
-                draft.addCause(DecisionCause.CopyReported, copy.cluster + " has lost a claim of " + copy.component);
+                draft.addCause(DecisionCause.CopyReported, copy.cluster + " has lost a PVC of " + copy.component);
             }
             if (known != null || ids.size() < ClaimIdentity.MAX_PER_COPY) {
                 ids.put(name, claim.id());

@@ -176,9 +176,9 @@ public final class VolumeHandoverRule {
         draft.markPending(
                 Slot.first(component),
                 PendingReason.DATA_KEPT,
-                "the claims of " + divided + " have their data in " + String.join(" and in ", clusters)
-                        + ", and a component runs in one cluster, so no claim changes its component. Keep the claims in separate components, or name one"
+                "the PVCs of " + divided + " have their data in " + String.join(" and in ", clusters)
+                        + ", and a component runs in one cluster, so no PVC passes to another component. Keep the PVCs in separate components, or name one"
                         + " cluster under the clusterAffinity of " + divided
-                        + ": its other claims then start empty");
+                        + ": its other PVCs then start empty");
     }
 }

@@ -92,8 +92,8 @@ public final class CompletedJobRule {
             draft.markPending(
                     copy.slot(),
                     PendingReason.DATA_KEPT,
-                    leaving + "; " + copy.component + " has done its work there, and its claims may hold the"
-                            + " results: it stays until its wish changes or is deleted");
+                    leaving + "; " + copy.component + " has done its work there, and its PVCs may hold the"
+                            + " results: it stays until its spec changes or is deleted");
         } else if (!copy.is(CopyState.Draining)) {
             copy.transitionTo(CopyState.Retired, leaving + ", and its work is done");
             draft.addCause(DecisionCause.ClusterDrained, leaving);

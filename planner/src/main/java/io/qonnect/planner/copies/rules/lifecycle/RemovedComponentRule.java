@@ -67,7 +67,7 @@ public final class RemovedComponentRule {
             if (draft.input.spec().component(copy.component).isEmpty()
                     && !copy.is(CopyState.Retired)
                     && !ObjectHandovers.isNeeded(draft, copy)) {
-                String why = "the wish does not name " + copy.component + " any more";
+                String why = "the spec does not name " + copy.component + " any more";
                 retire(copy, !draft.objects.hasWantedClaims(draft.objects.of(copy)), why);
                 draft.addCause(DecisionCause.WishChanged, why);
             }
@@ -76,7 +76,7 @@ public final class RemovedComponentRule {
             if (draft.input.spec().component(claims.component()).isEmpty()
                     && !isAwaited(draft, claims)
                     && !draft.objects.hasWantedClaims(draft.objects.of(claims.component(), claims.cluster()))) {
-                String why = "the wish does not name " + claims.component() + " any more";
+                String why = "the spec does not name " + claims.component() + " any more";
                 remove(draft, claims, DecisionCause.WishChanged, why);
             }
         }

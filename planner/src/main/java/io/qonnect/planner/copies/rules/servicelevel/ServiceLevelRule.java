@@ -195,7 +195,7 @@ public final class ServiceLevelRule {
     /** Returns why the component cannot move to any cluster; empty = nothing prevents a move. */
     private Optional<String> obstacle(CopyDraft copy) {
         if (ComponentData.isTied(draft, name)) {
-            return Optional.of("its data is there, in its claims");
+            return Optional.of("its data is there, in its PVCs");
         }
         return MoveHold.of(draft, copy)
                 .map(MoveHold::cause)

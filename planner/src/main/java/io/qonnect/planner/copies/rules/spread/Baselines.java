@@ -146,7 +146,7 @@ final class Baselines {
                 .filter(name -> !Set.copyOf(claims.listed(name))
                         .equals(Set.copyOf(draft.input.claims().listed(name))))
                 .findFirst()
-                .map(name -> "the version before it gives " + name + " other claims, so going back could delete data");
+                .map(name -> "the version before it gives " + name + " other PVCs, so going back could delete data");
     }
 
     private static Set<String> namesOf(ApplicationSpec spec) {

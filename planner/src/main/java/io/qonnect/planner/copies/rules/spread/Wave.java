@@ -241,7 +241,7 @@ final class Wave {
         }
         return Optional.of(
                 updated.size() - reachable() > leftBehind.size()
-                        ? "Too many sites fell silent after they got this version. The roll-out goes on when they return, or with `qonnect resume`."
+                        ? "Too many sites stopped responding after they got this version. The roll-out goes on when they return, or with `qonnect resume`."
                         : "Too many sites cannot start this version. The roll-out goes on when they can, or with `qonnect resume`.");
     }
 

@@ -69,7 +69,7 @@ public final class LeftoverRule {
             String done = task.kind() == DataTask.Kind.Release ? " are kept as an old copy" : " are deleted";
             draft.addCause(
                     DecisionCause.CopyReported,
-                    "the claims of " + copy.component + " in " + copy.cluster
+                    "the PVCs of " + copy.component + " in " + copy.cluster
                             + (result.failure() == null ? done : " stay: " + result.failure()));
         } else if (result.failure() == null && !task.expired().isEmpty() && draft.data.hasStatus(copy.component)) {
             draft.data.updateStatus(
@@ -80,7 +80,7 @@ public final class LeftoverRule {
                     DecisionCause.CopyReported,
                     "the old snapshots of " + copy.component
                             + (result.claimLost()
-                                    ? " stay for good, because one of its claims was replaced"
+                                    ? " are kept indefinitely, because one of its PVCs was replaced"
                                     : " are deleted"));
         }
     }
@@ -117,10 +117,10 @@ public final class LeftoverRule {
                 && draft.copy(name, cluster) == null
                 && draft.triggers.hasPassed(left.until())) {
             draft.assignDataTask(
-                    name, cluster, DataTask.cleanUp(DataTask.Kind.Discard), "its old claims here are deleted");
+                    name, cluster, DataTask.cleanUp(DataTask.Kind.Discard), "its old PVCs here are deleted");
             draft.addCause(
                     DecisionCause.Deadline,
-                    "the old claims of " + name + " in " + cluster + " have been kept for long enough");
+                    "the old PVCs of " + name + " in " + cluster + " have been kept for long enough");
         }
     }
 }

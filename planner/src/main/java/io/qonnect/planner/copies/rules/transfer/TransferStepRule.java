@@ -128,7 +128,7 @@ public final class TransferStepRule {
         return Snapshot.checksums(earlier.snapshots()).keySet().stream()
                 .filter(claim -> !covered.containsKey(claim))
                 .findFirst()
-                .map(claim -> "the claim " + claim + " is missing from the newest backup");
+                .map(claim -> "the PVC " + claim + " is missing from the newest backup");
     }
 
     /** Returns the ender for a failure. A source that refuses to stop its pods causes no pause. */
