@@ -178,7 +178,7 @@ spec:
                   offset:
                     type: integer
                     format: int64
-                    description: -1 = nothing was sent, because the resource would delete claims of a newer version.
+                    description: -1 = nothing was sent, because the resource would delete PVCs of a newer version.
                   at:
                     type: string
                     format: date-time
@@ -316,7 +316,7 @@ spec:
                       description: What the component's Ingresses, routes and load balancers do when it moves.
                       x-kubernetes-preserve-unknown-fields: true
                     data:
-                      description: Lets the data in the component's claims move with it, through an object store. Adding it
+                      description: Lets the data in the component's PVCs move with it, through an object store. Adding it
                         restarts the pods once.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
@@ -329,7 +329,7 @@ spec:
                           description: The longest time for which a move may stop the component, with its unit; at least 1s.
                           type: string
                         keepOld:
-                          description: 'How long the old claims and the snapshots stay after a move: a span of time with its
+                          description: 'How long the old PVCs and the snapshots stay after a move: a span of time with its
                             unit.'
                           x-kubernetes-preserve-unknown-fields: true
                         moveFor:
@@ -425,8 +425,8 @@ spec:
                 description: For components without their own.
                 type: boolean
               claims:
-                description: 'What the data in a PersistentVolumeClaim means for moves, by the claim''s name or by its beginning
-                  and *. Pinned, the default: the components that use the claim stay with it. SameEverywhere: the claim leads
+                description: 'What the data in a PersistentVolumeClaim means for moves, by the PVC''s name or by its beginning
+                  and *. Pinned, the default: the components that use the PVC stay with it. SameEverywhere: the PVC leads
                   to the same data in every cluster. Disposable: the data may be lost.'
                 type: object
                 x-kubernetes-preserve-unknown-fields: true

@@ -12,6 +12,7 @@ import io.qonnect.cli.console.OutputClosedException;
 import io.qonnect.cli.console.TemplateOutput;
 import io.qonnect.cli.console.Terminal;
 import io.qonnect.cli.console.TypoSuggester;
+import io.qonnect.cli.help.HelpFormatter;
 import io.qonnect.cli.jsonpath.TextLimit;
 import io.qonnect.cli.render.Colours;
 import io.qonnect.cli.served.CommandRequest;
@@ -116,7 +117,12 @@ public final class CommandExecutor {
 
     private CommandLine parser(String program, String firstWord) {
         CommandLine help = new CommandLine(new CommandLine.HelpCommand());
-        help.getCommandSpec().usageMessage().footer("", "Example:", "  qonnect help publish");
+        help.getCommandSpec()
+                .usageMessage()
+                .header("Show the options and examples of a command")
+                .description(
+                        "Shows the help of a command, as `COMMAND --help` does. Without a command, lists all commands.")
+                .footer("", "Example:", "  qonnect help publish");
         CommandLine line = new CommandLine(new RootCommand(terminal, gatewayCall));
         // picocli ignores the modelTransformer of a command that is not wrapped, and DiffCommand needs its own
         RootCommand.subcommands(firstWord).forEach(command -> line.addSubcommand(new CommandLine(command)));
@@ -131,6 +137,7 @@ public final class CommandExecutor {
                 .setParameterExceptionHandler(this::usageError)
                 .setExecutionExceptionHandler(this::handleException);
         TemplateOutput.addFormats(line);
+        HelpFormatter.install(line);
         if (program.startsWith("kubectl ")) {
             rename(line, program);
         }

@@ -156,12 +156,12 @@ class MainTest {
     @Test
     void listsItsExitCodes() {
         run("--help");
-        assertThat(out.toString())
-                .containsPattern("Exit codes:\n  " + ExitCode.OK + " +done\n")
-                .containsPattern("\n  " + ExitCode.REFUSED + " +invalid input")
-                .containsPattern("\n  " + ExitCode.NOT_ACCEPTED + " +failed; nothing was changed\n")
-                .containsPattern("\n  " + ExitCode.UNKNOWN + " +not finished, or outcome unknown")
-                .containsPattern("\n  " + ExitCode.INTERNAL + " +internal error");
+        assertThat(out.toString().replace('\n', ' '))
+                .contains("Exit codes: " + ExitCode.OK + " = done;")
+                .contains(ExitCode.REFUSED + " = invalid input")
+                .contains(ExitCode.NOT_ACCEPTED + " = failed, and nothing was changed;")
+                .contains(ExitCode.UNKNOWN + " = not finished or outcome unknown")
+                .contains(ExitCode.INTERNAL + " = internal error");
     }
 
     @Test

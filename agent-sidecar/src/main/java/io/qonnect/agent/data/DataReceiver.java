@@ -98,8 +98,7 @@ final class DataReceiver {
             if (!SNAPSHOT_ID.matcher(snapshot.id()).matches()
                     || names.isEmpty()
                     || !names.stream().allMatch(name -> step.layout.owns(name) && wanted.add(name))) {
-                throw new TaskStep.TaskFailed(
-                        "the source has named a snapshot that does not fit the component's PVCs");
+                throw new TaskStep.TaskFailed("the source has named a snapshot that does not fit the component's PVCs");
             }
         }
         return wanted;

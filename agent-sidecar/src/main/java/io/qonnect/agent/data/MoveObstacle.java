@@ -31,8 +31,7 @@ record MoveObstacle(String message, boolean claimLost) {
                 .or(() -> claims.size() <= MAX_CLAIMS
                         ? Optional.empty()
                         : Optional.of(new MoveObstacle(
-                                "the component has " + claims.size() + " PVCs, and at most " + MAX_CLAIMS
-                                        + " can move",
+                                "the component has " + claims.size() + " PVCs, and at most " + MAX_CLAIMS + " can move",
                                 false)));
     }
 

@@ -183,7 +183,8 @@ final class ComponentReportFactory {
     static ComponentReport stale(ComponentReport last, Command stale, Stamp newest) {
         return last.withReason(
                 "StaleCommand",
-                "the command of decision " + stale.stamp().text() + " came after that of decision " + newest.text() + "; it was dropped");
+                "the command of decision " + stale.stamp().text() + " came after that of decision " + newest.text()
+                        + "; it was dropped");
     }
 
     /** Returns whether a retry cannot succeed until somebody changes something. */

@@ -80,7 +80,8 @@ final class CommandConflictChecker {
                     Phase.Stale,
                     inventory,
                     "StaleCommand",
-                    ref.text() + " was written for decision " + objectLabels.stampOf(live).text() + ", which is newer than the command's decision "
+                    ref.text() + " was written for decision "
+                            + objectLabels.stampOf(live).text() + ", which is newer than the command's decision "
                             + command.stamp().text() + ": another agent acted on it meanwhile. It was not touched."));
         }
         return Optional.empty();

@@ -318,8 +318,7 @@ class PodDiagnoserTest {
                         HOMELESS.formatted("pod has unbound immediate PersistentVolumeClaims"));
         assertThat(cluster.verdict().issue())
                 .extracting(HealthIssue::message)
-                .isEqualTo(
-                        "pod x-0 waits for a node: pod has unbound immediate PersistentVolumeClaims; PVC data-x-0");
+                .isEqualTo("pod x-0 waits for a node: pod has unbound immediate PersistentVolumeClaims; PVC data-x-0");
 
         cluster.said(
                 "PersistentVolumeClaim", "data-x-0", warning("ProvisioningFailed", "storageclass \"hand\" not found"));

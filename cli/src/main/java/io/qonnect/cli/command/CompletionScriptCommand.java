@@ -9,6 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Prints the completion script for a shell. */
 @Command(
         name = "completion",
+        header = "Print a completion script for bash or zsh",
         description = "Prints a shell completion script. Source it from the shell's start-up file.",
         footer = {
             "",

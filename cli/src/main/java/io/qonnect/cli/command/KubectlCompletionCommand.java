@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Completes the last word of a command line for kubectl, which calls {@code kubectl_complete-qonnect}. */
 @Command(
         name = "complete",
+        header = "Complete a word for kubectl's plugin",
         hidden = true,
         description = "Prints how the last word may go on, one per line, then kubectl's directive.",
         footer = {"", "Example:", "  qonnect complete -- get clus"})

@@ -55,23 +55,19 @@ import picocli.CommandLine.Option;
 /** The root command, which prints the help. */
 @Command(
         name = "qonnect",
-        description = {"Places applications on clusters in cloud, fog and edge by the quality of service they want.", ""
-        },
+        description = "Places applications on Kubernetes clusters by cost, energy, carbon or speed.",
         versionProvider = VersionCommand.Provider.class,
-        synopsisSubcommandLabel = "COMMAND",
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:invalid input; or doctor, simulate or soak found a fault",
+            "1:invalid input, or a check found a fault",
             "2:wrong usage",
-            "3:failed; nothing was changed",
-            "4:not finished, or outcome unknown; safe to run again",
+            "3:failed, and nothing was changed",
+            "4:not finished or outcome unknown, and safe to run again",
             "5:internal error",
             "141:output pipe closed"
-        },
-        footer = {"", "Example:", "  qonnect demo          # a tour on nine clusters", "  qonnect get apps"})
+        })
 public final class RootCommand extends BaseCommand implements Terminal.Owner, GatewayCall.Owner {
-    /** The subcommands, in the order of the help. */
+    /** The subcommands. Each also needs a place in a {@link io.qonnect.cli.help.CommandGroup}. */
     private static final List<Class<?>> COMMANDS = List.of(
             TestbedCommand.Demo.class,
             TestbedCommand.Up.class,

@@ -10,7 +10,11 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "set",
-        description = "Changes the wish of an application, what is declared of a cluster, or the limits of a tenant.",
+        header = "Change weights, placement, cluster values or tenant limits",
+        description = {
+            "Changes the weights or the placement rules of an application, the declared values of a"
+                    + " cluster, or the limits of a tenant."
+        },
         subcommands = {SetQosCommand.class, SetPlacementCommand.class, SetClusterCommand.class, SetTenantCommand.class},
         footer = {
             "",

@@ -7,6 +7,7 @@ import picocli.CommandLine.IVersionProvider;
 
 @Command(
         name = "version",
+        header = "Show the version",
         description = "Shows the version.",
         footer = {"", "Example:", "  qonnect version"})
 final class VersionCommand extends BaseCommand {

@@ -175,7 +175,8 @@ class IncidentsTest {
         scene.pass(Duration.ofSeconds(3));
         assertThat(incident())
                 .extracting(Incident::state, Incident::title, Incident::summary)
-                .containsExactly(Incident.State.Unconfirmed, "fog-energy is not responding", "5 components may be down.");
+                .containsExactly(
+                        Incident.State.Unconfirmed, "fog-energy is not responding", "5 components may be down.");
         assertThat(status(BOOKINFO).health())
                 .extracting(Health::cause, Health::since)
                 .containsExactly(HealthCause.ClusterSilent, silent);

@@ -143,7 +143,7 @@ class DataHomeTest {
                         .from(last)
                         .data(Map.of())
                         .copies(withoutTasks)
-                        .failures(Map.of("db", Map.of("b", "Blocked in b: the lead has asked for no permit")))
+                        .failures(Map.of("db", Map.of("b", "Blocked in b: the lead has not asked for a start permit")))
                         .build());
 
         shop.replaceLead();

@@ -283,8 +283,9 @@ class ClusterLivenessTrackerTest {
         assertThat(liveness.state("b")).isEqualTo(ClusterState.Suspected);
         assertThat(kinds()).containsExactly(Kind.Suspected, Kind.Suspected, Kind.MassFailure);
         assertThat(changes.get(2).text())
-                .isEqualTo("2 of 3 clusters stopped responding at once, more than the share of 0.5; none is declared lost until"
-                        + " they are heard again or an operator resumes");
+                .isEqualTo(
+                        "2 of 3 clusters stopped responding at once, more than the share of 0.5; none is declared lost until"
+                                + " they respond again or an operator resumes");
 
         hear("a");
         pass(1, "a", "c");

@@ -9,12 +9,15 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Checks the help of every command, those for contributors included. */
 class HelpTest {
+    private static final CommandLine PROGRAM = Main.commandLine("./qonnect");
+
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
@@ -51,7 +54,7 @@ class HelpTest {
     @ParameterizedTest
     @MethodSource("everyCommand")
     void helpFitsTerminalWidth(List<String> command) {
-        CommandLine line = Main.commandLine("./qonnect");
+        CommandLine line = PROGRAM;
         for (String name : command) {
             line = requireNonNull(line.getSubcommands().get(name));
         }
@@ -59,9 +62,32 @@ class HelpTest {
         assertThat(line.getCommandSpec().usageMessage().footer()).allMatch(l -> l.length() <= 80);
     }
 
+    /** Expects that a list of commands can show each in one line, and that its own help begins with a short synopsis. */
+    @ParameterizedTest
+    @MethodSource("everyCommand")
+    void hasOneLineSummaryAndSynopsis(List<String> command) {
+        CommandLine line = PROGRAM;
+        for (String name : command) {
+            line = requireNonNull(line.getSubcommands().get(name));
+        }
+        assertThat(line.getCommandSpec().usageMessage().header())
+                .singleElement()
+                .asString()
+                .matches("[A-Z].{0,59}[^.]");
+        assertThat(line.getUsageMessage())
+                .containsPattern("\\AUsage: qonnect " + String.join(" ", command) + " .*\n\n\\S");
+    }
+
+    @Test
+    void overviewWithTheTestbedFitsSeventyLines() {
+        run("--help");
+        assertThat(out.toString().lines()).hasSizeLessThanOrEqualTo(70).allMatch(l -> l.length() <= 80);
+        assertThat(out.toString()).containsPattern("\nTry:\n  demo +Watch").containsPattern("\n  soak +Test");
+    }
+
     static List<List<String>> everyCommand() {
         List<List<String>> all = new ArrayList<>();
-        collect(Main.commandLine("./qonnect"), List.of(), all);
+        collect(PROGRAM, List.of(), all);
         return all;
     }
 

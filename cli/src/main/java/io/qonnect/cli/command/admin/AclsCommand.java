@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "acls",
+        header = "Print the Kafka permissions that a role needs",
         description = {
             "Prints the Kafka permissions of a role, as commands for kafka-acls.sh or as a KafkaUser "
                     + "object for Strimzi, which removes all other permissions.",

@@ -17,10 +17,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "adopt-etcd",
+        header = "Continue with a new or restored etcd",
         description = {
-            "Adopts a new or restored etcd: its epochs then begin above the highest one in the log of " + "decisions.",
-            "Until then no lead leads (event epoch-floor); applications keep running.",
-            "The system id confirms it."
+            "Lets the federation continue with a new or restored etcd. The command raises etcd's epoch,"
+                    + " which numbers the elections of leads, above the highest one in the log of decisions.",
+            "Until then, no lead makes decisions (event epoch-floor), but applications keep running. To"
+                    + " confirm, give the installation's system id."
         },
         footer = {"", "Example:", "  qonnect adopt-etcd qonnect"})
 public final class AdoptEtcdCommand extends BaseCommand {

@@ -22,8 +22,11 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "backup",
-        description =
-                "Prints all clusters and applications, for `restore`. The output has the applications' Secrets, sealed if the federation seals.",
+        header = "Print a backup of all clusters and applications",
+        description = {
+            "Prints a backup of all clusters and applications, for `restore`. The backup contains the"
+                    + " applications' Secrets. They are encrypted only if the federation encrypts (seals) Secrets."
+        },
         footer = {"", "Example:", "  qonnect backup > backup.new && mv backup.new federation.jsonl"})
 public final class BackupCommand extends BaseCommand {
     @Mixin

@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "context",
+        header = "Show or choose the installation that commands use",
         description =
                 "Shows where commands go: the gateway and user of a login, or Kafka, etcd and kubeconfigs of `up`.",
         footer = {
@@ -44,6 +45,7 @@ public final class ContextCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Format format = Format.text;

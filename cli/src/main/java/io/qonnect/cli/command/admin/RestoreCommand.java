@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "restore",
+        header = "Restore a backup into a new Kafka",
         description = {
             "Restores a backup into a new Kafka: registers the clusters, waits until their agents have reported what runs, then publishes the applications, which stay where they are.",
             "Clusters and applications that Kafka knows already are left alone. Deleted applications stay deleted, unless --app names them.",

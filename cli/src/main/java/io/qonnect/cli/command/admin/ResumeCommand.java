@@ -25,17 +25,23 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "resume",
+        header = "Retry what failed, or release halted failovers or deletions",
         description = {
-            "Without APP: ends a mass-failure stop, so that the silent clusters count as lost and their "
-                    + "components are replaced. With APP: retries the application in clusters where it failed, as a"
-                    + " new version would, and in those where it missed a service level."
-                    + " A roll-out that is halted or rolled back is tried again, and so is a move with data. Jobs that wait for a better hour start now."
+            "Lets QONNECT go on with something that it has stopped by itself. It does not undo `pause`:"
+                    + " use `unpause` for that. The command has three forms.",
+            "`resume APP` retries the application in the clusters where it failed or missed a service"
+                    + " level, as a new version would. It also retries a roll-out that was halted or rolled back,"
+                    + " and a move with data. Jobs that wait for a better hour start now.",
+            "`resume` alone releases the failovers that were halted because too many clusters stopped"
+                    + " responding at once. Those clusters then count as lost, and their components start elsewhere.",
+            "`resume --deletions` releases the deletions of Application resources that were held back"
+                    + " because there were too many at once."
         },
         footer = {
             "",
             "Examples:",
-            "  qonnect resume",
-            "  qonnect resume bookinfo",
+            "  qonnect resume                         # release halted failovers",
+            "  qonnect resume bookinfo                # retry an application",
             "  qonnect resume --deletions --dry-run   # which deletions wait?",
             "  qonnect resume --deletions -n shop"
         })
@@ -45,14 +51,11 @@ public final class ResumeCommand extends BaseCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "APP",
-            description = "The application: name or namespace/name.")
+            description = "The application to retry: name or namespace/name.")
     @Nullable
     String name;
 
-    @Option(
-            names = "--deletions",
-            description =
-                    "Instead, let the deletions of Application resources go on that wait because they were too many.")
+    @Option(names = "--deletions", description = "Release the deletions of Application resources that were held back.")
     boolean deletions;
 
     @Option(

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "tenant",
+        header = "Limit what the applications of a namespace may use",
         description =
                 "Limits what the applications of a namespace may use. Limits that are not named stay; an empty value removes one.",
         footer = {"", "Example:", "  qonnect set tenant shop --clusters fog-cost,edge-cost --cpu 8"})

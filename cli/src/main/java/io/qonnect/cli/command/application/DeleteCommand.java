@@ -20,6 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "delete",
+        header = "Delete an application with its data, or a tenant's limits",
         description =
                 "Deletes applications everywhere, with their data. Lists what remains on clusters that are not ready. Deleting a tenant removes only its limits.",
         footer = {"", "Example:", "  qonnect delete app bookinfo --wait"})
@@ -56,6 +57,7 @@ public final class DeleteCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "diff",
+        header = "Show what a file would change, or compare two versions",
         description = {
             "Shows how two versions of an application differ, or what publishing a file would change.",
             "Values of Secrets are masked. "

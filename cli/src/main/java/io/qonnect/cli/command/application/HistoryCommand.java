@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "history",
+        header = "List the versions of an application",
         description = "Lists the last ten versions of an application, with their authors, times and changes.",
         footer = {
             "",
@@ -51,6 +52,7 @@ public class HistoryCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

@@ -33,6 +33,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "init",
+        header = "Write an application spec for a chart or manifests",
         description =
                 "Writes a short Application for a chart, a Kustomization, manifests, or a release of Helm that runs already.",
         footer = {

@@ -23,10 +23,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "move",
+        header = "Move a component to a cluster of your choice",
         description = {
-            "Moves a component to a cluster by hand. It stays there until it is handed back.",
-            "If that cluster is lost or drained, the component runs elsewhere and returns afterwards.",
-            "Of a component in several clusters, the copy in the worst one moves. Sites (clusters: All) do not move."
+            "Moves a component to a cluster of your choice. It stays there until you run the command with"
+                    + " --hand-back. If that cluster is lost or drained, the component runs elsewhere and returns"
+                    + " afterwards.",
+            "If the component runs in several clusters, the copy in the worst cluster moves. A component"
+                    + " that runs at every site (clusters: All) cannot be moved."
         },
         footer = {
             "",

@@ -7,10 +7,13 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "pause",
+        header = "Leave an application alone while you repair it by hand",
         description = {
-            "Leaves an application alone while you repair it by hand.",
-            "Until unpause, changes in the clusters are not reverted, and no component moves for a better score or a"
-                    + " drain without --force. Failovers and fencing go on. A roll-out begins no further wave."
+            "Leaves an application alone while you repair it by hand. Its pods keep running. To end the"
+                    + " pause, run `unpause`, not `resume`.",
+            "During the pause, changes in the clusters are not reverted, and a roll-out begins no further"
+                    + " wave. No component moves for a better score, or for a drain without --force. Failovers and"
+                    + " fencing go on."
         },
         footer = {"", "Example:", "  qonnect pause bookinfo"})
 public final class PauseCommand extends PauseOrderCommand {

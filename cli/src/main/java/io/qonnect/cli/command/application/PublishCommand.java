@@ -24,8 +24,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "publish",
+        header = "Deploy a new or changed application",
         aliases = "apply",
-        description = "Publishes a new or changed application. Reports all its problems at once.",
+        description = {
+            "Publishes a new or changed application, which QONNECT then places and deploys. If the"
+                    + " application is invalid, the command reports all its problems at once."
+        },
         footer = {
             "",
             "Examples:",
@@ -78,6 +82,7 @@ public final class PublishCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description =
                     "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. json and yaml need --dry-run; client prints the record's value, json on one line.")

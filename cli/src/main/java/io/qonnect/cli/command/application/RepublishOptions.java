@@ -23,6 +23,7 @@ final class RepublishOptions {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}. json and yaml go with --dry-run.")
     PublishCommand.Output output = PublishCommand.Output.text;

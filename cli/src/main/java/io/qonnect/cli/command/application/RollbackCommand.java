@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rollback",
+        header = "Go back to an earlier version of an application",
         description = {
             "Publishes an earlier version of an application again, with its Secrets, as a new generation.",
             "It also brings back a deleted application, with the PVCs that agents still keep."

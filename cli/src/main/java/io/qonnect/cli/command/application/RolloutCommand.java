@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "rollout",
+        header = "Follow or steer the roll-out of a version",
         description = "Follows, steers, lists and undoes the versions of an application, in kubectl's words.",
         subcommands = {
             RolloutCommand.Status.class,
@@ -54,6 +55,7 @@ public final class RolloutCommand extends BaseCommand {
 
     @Command(
             name = "status",
+            header = "Wait until the newest version serves",
             description =
                     "Waits until the newest version of an application serves. Exit code 4: it does not serve yet.",
             footer = {"", "Example:", "  qonnect rollout status app/bookinfo --timeout 5m"})
@@ -121,7 +123,8 @@ public final class RolloutCommand extends BaseCommand {
 
     @Command(
             name = "history",
-            description = "The same as history.",
+            header = "List the versions of an application",
+            description = {"Lists the last ten versions of an application, as `history` does."},
             footer = {"", "Example:", "  qonnect rollout history app/bookinfo --revision 12"})
     static final class History extends HistoryCommand {
         @Option(names = "--revision", paramLabel = "GENERATION", description = "Print the document of this version.")
@@ -136,7 +139,8 @@ public final class RolloutCommand extends BaseCommand {
 
     @Command(
             name = "undo",
-            description = "The same as rollback.",
+            header = "Go back to an earlier version",
+            description = {"Publishes an earlier version of an application again, as `rollback` does."},
             footer = {"", "Example:", "  qonnect rollout undo app/bookinfo --to-revision 12 --dry-run=server"})
     static final class Undo extends RollbackCommand {
         @Option(

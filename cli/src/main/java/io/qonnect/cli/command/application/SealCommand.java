@@ -30,9 +30,10 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "seal",
+        header = "Encrypt the Secrets in files, for Git",
         description = {
-            "Seals the values of Secrets in files, so that Git and a hub can hold them.",
-            "Comments and all else stay as they are, and so do values that are sealed already."
+            "Encrypts (seals) the values of Secrets in files, so that Git and a hub cluster can hold them."
+                    + " Comments, other fields and values that are sealed already stay as they are."
         },
         footer = {
             "",

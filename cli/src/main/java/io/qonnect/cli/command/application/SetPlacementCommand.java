@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "placement",
+        header = "Change the tiers, affinity or constraints of an application",
         description = {"Publishes an application again with other tiers, or without an affinity or a constraint."},
         footer = {
             "",

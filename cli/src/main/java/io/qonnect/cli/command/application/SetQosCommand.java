@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "qos",
+        header = "Change the weights of an application's objectives",
         description = {
             "Publishes an application again with other weights. Objectives that are not named weigh 0; "
                     + "only ratios matter."

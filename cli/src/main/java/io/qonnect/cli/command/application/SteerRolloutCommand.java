@@ -38,6 +38,7 @@ abstract class SteerRolloutCommand extends BaseCommand {
 
     @Command(
             name = "skip",
+            header = "Let a roll-out go on without a site",
             description =
                     "Takes a site out of the waves of a roll-out. Its failure does not count, and it gets the version when the roll-out is complete.",
             footer = {"", "Example:", "  qonnect rollout skip shops edge-cost"})
@@ -53,7 +54,11 @@ abstract class SteerRolloutCommand extends BaseCommand {
 
     @Command(
             name = "promote",
-            description = "Ends the soak of the present wave. The wave passes as soon as its copies are available.",
+            header = "End the waiting time of the present wave",
+            description = {
+                "Ends the waiting time (soak) of the present wave of a roll-out. The wave passes as soon as"
+                        + " its copies are available."
+            },
             footer = {"", "Example:", "  qonnect rollout promote shops"})
     static final class Promote extends SteerRolloutCommand {
         @Option(

@@ -7,9 +7,10 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "unpause",
+        header = "End the pause of an application",
         description = {
-            "Ends the pause of an application.",
-            "Changes by hand that contradict the manifests are then reverted, so publish a repair that is to stay."
+            "Ends the pause that `pause` began. Changes by hand that contradict the manifests are then"
+                    + " reverted, so first publish any repair that you want to keep."
         },
         footer = {"", "Example:", "  qonnect unpause bookinfo"})
 public final class UnpauseCommand extends PauseOrderCommand {

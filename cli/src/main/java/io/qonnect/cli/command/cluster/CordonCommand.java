@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "cordon",
+        header = "Place nothing new on a cluster",
         description = {"Places nothing new on a cluster. What runs there stays and is still managed."},
         footer = {"", "Example:", "  qonnect cordon fog-cost"})
 public final class CordonCommand extends BaseCommand {

@@ -19,13 +19,15 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "drain",
+        header = "Move components off a cluster",
         description = {
-            "Moves everything away from a cluster, and places nothing new on it.",
-            "A component serves there until its new copy is available and its consumers use it. What fits"
-                    + " nowhere else stays, and running Jobs are left to finish. The copy of a site (clusters: All) is stopped, not moved."
-                    + " A component with `data` takes its data along, and is stopped for a while."
-                    + " Exit code 0: the cluster is empty; 4: copies or PVCs are left, with "
-                    + "reasons."
+            "Moves all components off a cluster, and places nothing new on it until you run `uncordon`.",
+            "A component serves there until its new copy is available and its callers use it. A component"
+                    + " that fits nowhere else stays, and running Jobs are left to finish. A component that runs at"
+                    + " every site (clusters: All) is stopped there, not moved. A component with `data` takes its"
+                    + " data along, and is stopped for a while.",
+            "Exit code 0 means that the cluster is empty. Exit code 4 means that copies or PVCs are left,"
+                    + " and the output says why."
         },
         footer = {"", "Example:", "  qonnect drain fog-cost --wait --timeout 10m"})
 public final class DrainCommand extends BaseCommand {
@@ -35,7 +37,7 @@ public final class DrainCommand extends BaseCommand {
     @Option(
             names = "--force",
             description =
-                    "End running Jobs instead of waiting for them, and move what a pause or a change in force holds. A Job begins again in its next cluster; a run of a CronJob does not.")
+                    "End running Jobs instead of waiting for them, and also move components that a pause or an unfinished change holds back. A Job begins again in its next cluster; a run of a CronJob does not.")
     boolean force;
 
     @Mixin

@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "install",
+        header = "Install QONNECT in your first cluster",
         description = {
             "Installs QONNECT in the first cluster, with a Kafka that other clusters can join. Needs kubectl and Helm.",
             "Run it again to upgrade, to change an option, or after a failure. Options and passwords of earlier runs stay."

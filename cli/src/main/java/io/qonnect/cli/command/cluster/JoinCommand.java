@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "join",
+        header = "Add a cluster",
         description =
                 "Adds a cluster. With --kube-context, it also installs or upgrades the agent, and can be repeated. Otherwise it says how to start the agent.",
         footer = {

@@ -28,9 +28,11 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "publish-reading",
+        header = "Publish a price, a carbon intensity or another metric",
         description = {
-            "Publishes a value of a cluster or component: a price, carbon, or a metric of your own.",
-            "A measurement that is over four times the last one, or under a quarter of it, counts once a second one confirms it. A calendar is believed at once."
+            "Publishes a value of a cluster or component: a price, a carbon intensity, or a metric of your" + " own.",
+            "A measurement that is more than four times the last one, or less than a quarter of it, counts"
+                    + " only after a second one confirms it. A value with --calendar counts at once."
         },
         footer = {
             "",

@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "rbac",
+        header = "Print the Kubernetes permissions that an agent needs",
         modelTransformer = OptionalFile.class,
         description = {
             "Prints the rights that the agent and the watchdog need in a member cluster, as YAML for kubectl apply:"

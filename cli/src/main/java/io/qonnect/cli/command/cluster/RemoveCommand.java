@@ -33,10 +33,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "remove",
+        header = "Remove a drained or lost cluster",
         description = {
-            "Takes a cluster out of the federation. Refused while copies are there: drain it first.",
-            "--forget is for a cluster that is gone for good: its copies count as removed and its data as"
-                    + " lost, and nothing there is managed if it returns. To confirm, type its name."
+            "Takes a cluster out of the federation. The command is refused while components run there, so"
+                    + " drain the cluster first.",
+            "Use --forget for a cluster that is gone for good. Its copies then count as removed and its"
+                    + " data as lost, and nothing there is managed if it returns. To confirm, type its name."
         },
         footer = {"", "Example:", "  qonnect remove fog-cost"})
 public final class RemoveCommand extends BaseCommand {

@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "revoke",
+        header = "Stop trusting a stolen or compromised cluster",
         description = {
             "Stops trusting a stolen or compromised cluster, and lists every Secret that it was ever sent.",
             "The cluster gets no more commands or calls, its reports are ignored, and its components start elsewhere at once. Those with PVCs or with fencing: Strict wait for remove --forget. Exit code 4: the revocation is written, but no lead has confirmed it."

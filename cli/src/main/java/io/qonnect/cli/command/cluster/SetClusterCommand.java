@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "cluster",
+        header = "Declare a cluster's price, labels or other values",
         description = {
             "Changes what is declared of a cluster. A declared value wins over readings and measurements.",
             "FIELD is price, electricity, rate, power, carbon, latency or another metric (with unit), tier, region, gateway, cordoned,"

@@ -11,8 +11,10 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "uncordon",
+        header = "Allow placements on a cluster again, and end its drain",
         description = {
-            "Opens a cluster for new placements, and ends its drain. Components return only for enough " + "gain."
+            "Allows new placements on a cluster again, and ends its drain. A component moves back only if"
+                    + " that improves its score enough."
         },
         footer = {"", "Example:", "  qonnect uncordon fog-cost"})
 public final class UncordonCommand extends BaseCommand {

@@ -27,10 +27,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "advise",
+        header = "Suggest changes that save money or reduce risk",
         aliases = "advice",
         description = {
-            "Says what would save the most, and what one lost cluster would take down.",
-            "Asks what-if questions of the lead's rules, and changes nothing. The largest advice comes first, each with its command."
+            "Says which changes would save the most, and what the loss of one cluster would take down. The"
+                    + " advice with the largest effect comes first, each with the command that applies it.",
+            "The command tries the changes as `whatif` does, and changes nothing."
         },
         footer = {
             "",
@@ -56,12 +58,12 @@ public final class AdviseCommand extends BaseCommand {
             names = "--time-limit",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            description =
-                    "Begin no further question after this time, and say which are left; default ${DEFAULT-VALUE}.")
+            description = "Try no further change after this time, and say which are left; default ${DEFAULT-VALUE}.")
     String timeLimit = "30s";
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     SavingsReportCommand.Output output = SavingsReportCommand.Output.text;

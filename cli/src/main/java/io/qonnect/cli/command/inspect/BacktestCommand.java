@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "backtest",
+        header = "Estimate savings from past prices or carbon intensities",
         description = {
             "Shows what moving would have saved on past prices or carbon intensities.",
             "Runs the placement rules in simulated time, for one component that may be in any zone, and compares them"
@@ -108,6 +109,7 @@ public final class BacktestCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

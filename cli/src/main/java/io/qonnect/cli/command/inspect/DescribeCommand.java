@@ -25,7 +25,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "describe",
-        description = {"Shows an application (wish, copies, reasons) or a cluster (values, copies), with its events."},
+        header = "Show the details of an application or a cluster",
+        description = {
+            "Shows an application (its spec, where it runs and why) or a cluster (its values and what runs"
+                    + " there), with its events."
+        },
         footer = {"", "Examples:", "  qonnect describe app bookinfo", "  qonnect describe cluster fog-cost"})
 public final class DescribeCommand extends BaseCommand {
     public enum ResourceType {

@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "doctor",
+        header = "Find problems, and say how to fix them",
         description = {
             "Checks Kafka, topics, the log of decisions, etcd, the lead, scoring, sources, clusters and "
                     + "applications, and says what to do, beginning with what is down. Changes nothing.",
@@ -52,6 +53,7 @@ public final class DoctorCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "events",
+        header = "Show what happened",
         description = "Shows what happened, oldest first.",
         footer = {
             "",
@@ -74,6 +75,7 @@ public final class EventsCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

@@ -23,10 +23,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "explain",
+        header = "Say why each component runs where it does",
         description = {
-            "Says why each component is where it is: the deciding objective, the values compared, the "
-                    + "runner-up, and every term of the score. * marks the chosen one; terms read:"
-                    + " value (normalised x weight = contribution)."
+            "Says why each component runs where it does: the deciding objective, the values that were"
+                    + " compared, the runner-up, and each objective's part of the score.",
+            "An asterisk marks the chosen cluster. Each part is shown as: value (normalised x weight ="
+                    + " contribution)."
         },
         footer = {"", "Example:", "  qonnect explain bookinfo reviews"})
 public final class ExplainCommand extends BaseCommand {
@@ -51,6 +53,7 @@ public final class ExplainCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

@@ -38,7 +38,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "get",
-        description = "Lists apps, components, sites, pods, claims (PersistentVolumeClaims), clusters, leads, sources or tenants.",
+        header = "List applications, clusters, pods and more",
+        description =
+                "Lists apps, components, sites, pods, claims (PersistentVolumeClaims), clusters, leads, sources or tenants.",
         footer = {
             "",
             "Examples:",

@@ -54,6 +54,7 @@ abstract class ListingCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "table",
             description =
                     "One of ${COMPLETION-CANDIDATES}, jsonpath=TEMPLATE, custom-columns=TITLE:PATH,...; default ${DEFAULT-VALUE}.")
@@ -99,9 +100,8 @@ abstract class ListingCommand extends BaseCommand {
 
     final <T> Listed<T> list(ListedKind<T> kind, List<String> names) {
         if (kind.labels() == null && (selection.hasSelector() || showLabels || !labelColumns.isEmpty())) {
-            throw RequestFailed.usage(
-                    "A " + kind.noun()
-                            + " has no labels. Clusters have, and so have applications with their components, pods and PVCs.");
+            throw RequestFailed.usage("A " + kind.noun()
+                    + " has no labels. Clusters have, and so have applications with their components, pods and PVCs.");
         }
         if (connection.isServed()
                 && (labelColumns.size() > MAX_LABEL_COLUMNS

@@ -38,6 +38,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "logs",
+        header = "Print the kubectl commands for the logs of pods",
         description = {
             "For an application, prints the kubectl command for the log of each pod. QONNECT itself reads no logs of pods.",
             "For a process that `up` started, shows its log; without a name, lists the processes."

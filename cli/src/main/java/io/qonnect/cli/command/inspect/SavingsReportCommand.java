@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "report",
+        header = "Estimate the money, energy and carbon used and saved",
         description = {
             "Estimates the money, energy and carbon that applications used and saved.",
             "The baselines are the cluster in which each component was first placed, and the best fixed cluster in hindsight. The last 35 days are kept."
@@ -63,6 +64,7 @@ public final class SavingsReportCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

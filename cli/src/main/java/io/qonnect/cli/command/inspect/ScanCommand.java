@@ -30,6 +30,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "scan",
+        header = "Show what your workloads cost, without installing anything",
         description = {
             "Shows what the workloads in your clusters cost and emit, what pins them, and where they would do better.",
             "Needs only kubectl. Changes no cluster, and reads no Secret or ConfigMap."
@@ -69,6 +70,7 @@ public final class ScanCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     Output output = Output.text;

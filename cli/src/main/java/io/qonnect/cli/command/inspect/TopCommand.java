@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "top",
+        header = "Show requested CPU and memory by cluster or application",
         description = {
             "Shows the CPU and memory that pods request, by cluster or by application. --sort-by puts the largest first."
         },

@@ -22,10 +22,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "whatif",
+        header = "Preview a lost cluster, a new price or another change",
         aliases = "what-if",
         description = {
             "Shows what a change would move, what would fit nowhere, and what it would cost.",
-            "Runs the lead's rules over all applications, and changes nothing. Options may be repeated and combined."
+            "The command runs the placement rules over all applications, and changes nothing. Options may"
+                    + " be repeated and combined."
         },
         footer = {
             "",
@@ -48,6 +50,7 @@ public final class WhatIfCommand extends BaseCommand {
 
     @Option(
             names = {"-o", "--output"},
+            paramLabel = "FORMAT",
             defaultValue = "text",
             description = "One of ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
     SavingsReportCommand.Output output = SavingsReportCommand.Output.text;

@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "create",
+        header = "Create the first key",
         description = {
             "Makes the first key of a federation. Keys that exist are left as they are.",
             "If you name Kafka or a context, no key is made for a federation that seals already."

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "export",
+        header = "Copy the private keys to a file",
         description = "Copies the private keys to a file that only you can read. Keep it apart from backups.",
         footer = {"", "Example:", "  qonnect keys export --secret qonnect-keys -n qonnect --to keys-backup.json"})
 final class ExportKeysCommand extends BaseCommand {

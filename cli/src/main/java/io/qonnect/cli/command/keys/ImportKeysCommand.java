@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "import",
+        header = "Add the keys of an exported file",
         description = "Adds the keys of a copy to the file or Secret, which is created if need be. No key is removed.",
         footer = {"", "Example:", "  qonnect keys import --secret qonnect-keys -n qonnect --from keys-backup.json"})
 final class ImportKeysCommand extends BaseCommand {

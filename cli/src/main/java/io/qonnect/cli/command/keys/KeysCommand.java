@@ -7,7 +7,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "keys",
-        description = "Creates, rotates, lists and backs up the keys that open sealed Secrets.",
+        header = "Manage the keys that encrypt Secrets",
+        description = {"Creates, rotates, lists and backs up the keys that encrypt (seal) and decrypt Secrets."},
         subcommands = {
             CreateKeysCommand.class,
             RotateKeysCommand.class,

@@ -22,6 +22,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "list",
+        header = "List the keys",
         description =
                 "Lists the keys that the federation has, oldest first, and how many applications need each. With --file or --secret, lists the keys there.",
         footer = {"", "Examples:", "  qonnect keys list", "  qonnect keys list --file keys-backup.json"})

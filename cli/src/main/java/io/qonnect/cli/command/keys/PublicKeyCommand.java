@@ -10,6 +10,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "public",
+        header = "Print the public key",
         description =
                 "Prints the public key for which values are sealed: the federation's, or that of --file or --secret. Anybody may know it.",
         footer = {"", "Example:", "  qonnect keys public > federation.pub"})

@@ -10,6 +10,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "rotate",
+        header = "Add a new key",
         description = {
             "Adds a key, which seals from then on. Nothing is sealed again, and no pod restarts.",
             "Earlier keys stay, because Git, versions and backups have values that were sealed for them."

@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "console",
+        header = "Open the web console",
         description =
                 "Opens the console of a federation that `install` has set up, through kubectl. Runs until you press Ctrl-C.",
         footer = {"", "Example:", "  qonnect console"})

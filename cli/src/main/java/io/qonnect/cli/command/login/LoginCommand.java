@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "login",
+        header = "Log in to an installation",
         description = {
             "Logs in to a gateway. Commands then run there, with your own rights and name.",
             "The login is saved as a context that only you can read, and becomes the current one."

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "logout",
+        header = "Log out",
         description = "Ends a login, and deletes its context.",
         footer = {"", "Example:", "  qonnect logout"})
 public final class LogoutCommand extends BaseCommand {

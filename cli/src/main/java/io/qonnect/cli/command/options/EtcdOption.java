@@ -18,7 +18,7 @@ public final class EtcdOption {
             names = "--etcd",
             paramLabel = "URL",
             split = ",",
-            description = "Endpoints of etcd, which knows who leads (default: the context's). Credentials: "
+            description = "Endpoints of etcd, which elects the lead (default: the context's). Credentials: "
                     + "$QONNECT_ETCD_CA, _CERT, _KEY, _USER and _PASSWORD_FILE.")
     List<String> configuredEndpoints = List.of();
 

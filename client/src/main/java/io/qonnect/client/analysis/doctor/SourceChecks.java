@@ -56,7 +56,9 @@ final class SourceChecks {
                 findings.add(Finding.warning(
                                 Area.signals,
                                 name + reach
-                                        + (source.state() == SourceStatus.State.Silent ? " has stopped sending readings" : " failed" + age)
+                                        + (source.state() == SourceStatus.State.Silent
+                                                ? " has stopped sending readings"
+                                                : " failed" + age)
                                         + ": " + Phrases.sentence(source.problem()),
                                 "Repair the source. Its earlier values hold until their end.",
                                 RunbookEntry.SOURCE_SILENT)

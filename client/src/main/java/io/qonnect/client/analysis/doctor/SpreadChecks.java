@@ -117,8 +117,9 @@ final class SpreadChecks {
                                 .toList());
             case CopiesMissing ->
                 (SlotSentences.inState(SlotState.Pending, component.slots()).isEmpty()
-                                ? degraded.withAction("Wait: if a cluster still does not respond, another one takes its place. "
-                                        + sites + " says how far that is.")
+                                ? degraded.withAction(
+                                        "Wait: if a cluster still does not respond, another one takes its place. "
+                                                + sites + " says how far that is.")
                                 : degraded)
                         .withRunbook(RunbookEntry.TOO_FEW_CLUSTERS);
             default -> degraded;

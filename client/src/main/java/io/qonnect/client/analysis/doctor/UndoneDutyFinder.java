@@ -38,7 +38,8 @@ final class UndoneDutyFinder {
                 // a lead that was frozen reports the end of its term after its successor has begun
                 .filter(event -> view.terms().isEmpty()
                         || view.terms().get(view.terms().size() - 1).lead().equals(event.source()))
-                .map(event -> new Duty(event.at(), "No lead has taken over since the last one stopped: " + event.message() + "."));
+                .map(event -> new Duty(
+                        event.at(), "No lead has taken over since the last one stopped: " + event.message() + "."));
         return Stream.of(succession, undecidedWishes(view), unnoticedLosses(view))
                 .flatMap(duties -> duties)
                 .filter(duty -> duty.since().plus(DUTY_WITHIN).isBefore(snapshot.at()))
@@ -83,6 +84,7 @@ final class UndoneDutyFinder {
                                         cluster.cluster(), EventReasons.CLUSTER_SUSPECTED, EventReasons.CLUSTER_LOST)
                                 .filter(event -> event.at().isAfter(last))
                                 .isEmpty())
-                        .map(last -> new Duty(last, cluster.cluster() + " sends no heartbeats, and no lead has noticed.")));
+                        .map(last ->
+                                new Duty(last, cluster.cluster() + " sends no heartbeats, and no lead has noticed.")));
     }
 }

@@ -152,7 +152,8 @@ final class ClusterRankingExplainer {
         }
         return MoveExplainer.cooldownLeft(last, last.generation(), spec, slot, now)
                 .map(left -> "the cooldown of " + name + " lasts another " + DisplayFormatter.span(left) + ".")
-                .orElse("the lead has not moved it yet: a move needs a healthy copy, no running Job, room and a network path for"
-                        + " its calls, and it may have to wait for other moves.");
+                .orElse(
+                        "the lead has not moved it yet: a move needs a healthy copy, no running Job, room and a network path for"
+                                + " its calls, and it may have to wait for other moves.");
     }
 }

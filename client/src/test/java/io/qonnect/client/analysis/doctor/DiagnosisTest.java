@@ -308,13 +308,13 @@ class DiagnosisTest {
     @Test
     void reportsLostClusterAndMassFailureUntilOver() {
         fixture.event("ClusterLost", "fog-cost", "fog-cost was silent for 6 s");
-        fixture.event("MassFailure", null, "5 of 9 clusters fell silent at once");
+        fixture.event("MassFailure", null, "5 of 9 clusters stopped responding at once");
         assertThat(fixture.complaints())
                 .satisfiesExactly(
                         problem(Area.clusters, RunbookEntry.MASS_FAILURE),
                         problem(Area.clusters, RunbookEntry.CLUSTER_LOST, "fog-cost", "1 component"));
         fixture.event("LeaderChanged", null, "lead-2 leads");
-        fixture.event("MassFailure", null, "6 of 9 clusters are silent at once");
+        fixture.event("MassFailure", null, "6 of 9 clusters stopped responding at once");
         assertThat(fixture.complaints()).anySatisfy(problem(Area.clusters, RunbookEntry.MASS_FAILURE, "6 of 9"));
         fixture.event("MassFailureOver", null, "over");
         fixture.event("ClusterReturned", "fog-cost", "it is back");

@@ -242,8 +242,7 @@ public final class DecisionDraft {
         ClusterChoice before = choices.get(slot);
         List<String> reasons = new ArrayList<>(why);
         data.keptIn(slot.component(), cluster)
-                .ifPresent(
-                        left -> reasons.add("It finds the data there that it left, in its PVCs: " + left.claims()));
+                .ifPresent(left -> reasons.add("It finds the data there that it left, in its PVCs: " + left.claims()));
         ClusterChoice next = new ClusterChoice(
                         slot.component(), cluster, target(slot), total, reasons, null, false, null)
                 .forSlot(slot);

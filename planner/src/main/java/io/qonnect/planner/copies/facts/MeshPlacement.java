@@ -132,8 +132,8 @@ public final class MeshPlacement {
                 .filter(service -> graph.isKnownToCall(caller, service) || callerProxy.equals(paths.hasProxy(provider)))
                 .flatMap(service -> paths
                         .whyUnusable(callerProxy, from, service, provider, to)
-                        .map(why ->
-                                caller + " in " + from + " has no network path to " + service.name() + " in " + to + ": " + why)
+                        .map(why -> caller + " in " + from + " has no network path to " + service.name() + " in " + to
+                                + ": " + why)
                         .stream());
     }
 

@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "agent",
+        header = "Measure the memory and idle CPU time of the processes",
         description = {
             "Memory (RSS, PSS) and idle CPU time of one agent and the central processes, by the number of applications. Uses the"
                     + " federation that `up` left running, else starts one."

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "burst",
+        header = "Publish many applications at once",
         description = {
             "Publishes many applications at once; measures until all their objects exist and until all are available, and the CPU time of QONNECT, Kafka, etcd and members. Then deletes all of them at once"
                     + " and measures until nothing is left, namespaces included.",
@@ -41,7 +42,8 @@ final class ApplicationBurstCommand implements Callable<Integer> {
             names = "--app",
             paramLabel = "APP",
             defaultValue = "small",
-            description = "small (one Deployment) or bookinfo (the example, with each of its weights in turn); default small.")
+            description =
+                    "small (one Deployment) or bookinfo (the example, with each of its weights in turn); default small.")
     App app = App.small;
 
     @Mixin

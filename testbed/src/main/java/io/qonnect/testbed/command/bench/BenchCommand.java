@@ -48,6 +48,7 @@ public final class BenchCommand extends TestbedCommand.Bench {
 
     @Command(
             name = "publish-to-applied",
+            header = "Measure the time from publishing to applying",
             description = {
                 "Publishes small applications (one Deployment of one replica) at a steady rate, without waiting for earlier ones, and measures until each Deployment exists in its member's API server."
                         + " Uses the federation that `up` left running, else starts one."
@@ -90,6 +91,7 @@ public final class BenchCommand extends TestbedCommand.Bench {
 
     @Command(
             name = "failover",
+            header = "Measure the failover from a killed cluster",
             description = "Kills a cluster that runs twenty components; measures until all of them exist elsewhere.",
             footer = {"", "Example:", "  qonnect bench failover --runs 10 --report report.json"})
     int failover(
@@ -105,6 +107,7 @@ public final class BenchCommand extends TestbedCommand.Bench {
 
     @Command(
             name = "leadloss",
+            header = "Measure the takeover from a lost lead",
             description = "Ends the lead; measures until the next one's first decision is effective.",
             footer = {"", "Example:", "  qonnect bench leadloss --runs 10 --clean"})
     int leadLoss(
@@ -121,6 +124,7 @@ public final class BenchCommand extends TestbedCommand.Bench {
 
     @Command(
             name = "streamsloss",
+            header = "Measure the takeover from a lost Streams instance",
             description = "Kills one of the Streams instances; measures until every partition is scored again.",
             footer = {"", "Example:", "  qonnect bench streamsloss --runs 10"})
     int streamsLoss(
@@ -136,6 +140,7 @@ public final class BenchCommand extends TestbedCommand.Bench {
 
     @Command(
             name = "outage",
+            header = "Measure resource use during an outage",
             description =
                     "Takes Kafka, etcd and all API servers away for a while; measures what QONNECT's processes cost meanwhile.",
             footer = {"", "Example:", "  qonnect bench outage --seconds 60 --report report.json"})
@@ -152,6 +157,7 @@ public final class BenchCommand extends TestbedCommand.Bench {
 
     @Command(
             name = "recovery",
+            header = "Measure the recovery from many losses at once",
             description = {
                 "Loses three clusters, the lead and a Streams instance while many components run, starts them again, and measures"
                         + " until each component is at rest. Then gives every command once more, which must change nothing."
@@ -185,6 +191,7 @@ public final class BenchCommand extends TestbedCommand.Bench {
 
     @Command(
             name = "readings",
+            header = "Measure the cost of readings and a price reversal",
             description = {
                 "Places Bookinfos that follow prices, and measures the bytes and the CPU time that one reading per second costs."
                         + " Then reverses the order of all prices, and measures until the last application has moved."

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "join",
+        header = "Measure latency while clusters join",
         description = {
             "Measures from publishing to applying at a steady rate, first alone, then while simulated clusters join one"
                     + " after another and are removed again. The applications exclude these clusters."

@@ -17,8 +17,10 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "growth",
-        description = "Measures the CPU time of one application spec, one heartbeat and one reading as a federation grows. Runs the"
-                + " production cores in this process, with modelled agents and without Kafka.",
+        header = "Measure CPU time as a federation grows",
+        description =
+                "Measures the CPU time of one application spec, one heartbeat and one reading as a federation grows. Runs the"
+                        + " production cores in this process, with modelled agents and without Kafka.",
         footer = {"", "Example:", "  qonnect bench growth --members 10,100 --applications 100,1000"})
 final class CpuScalingCommand extends BaseCommand {
     @Option(

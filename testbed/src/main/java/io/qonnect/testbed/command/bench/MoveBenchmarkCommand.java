@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "moves",
+        header = "Count faults while Jobs and an Ingress move",
         description = {
             "Moves an application with a CronJob, a store that its own Job fills, and an Ingress between clusters with real nodes."
                     + " Counts runs that were doubled, skipped or cut, and requests that failed at the entry. Needs traefik."

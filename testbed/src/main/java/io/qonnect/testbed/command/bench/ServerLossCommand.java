@@ -10,6 +10,7 @@ import picocli.CommandLine.Option;
 /** Implements {@code qonnect bench serverloss}, which kills Kafka, etcd and Streams servers under load. */
 @Command(
         name = "serverloss",
+        header = "Kill a broker, an etcd server and a Streams instance",
         description =
                 "Starts three brokers, etcd servers and Streams instances, and kills one of each while applications"
                         + " are published; counts the lost ones and measures the longest pause.",

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "calls",
+        header = "Count failed calls while components move",
         description = {
             "Asks for the pages of some Bookinfos without placeholders while details, reviews and ratings are moved between clusters with real nodes:"
                     + " first in one pod network, then over node ports. At last a provider's pod is deleted, one is killed, then its cluster."

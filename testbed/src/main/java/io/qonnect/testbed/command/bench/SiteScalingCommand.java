@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /** Implements {@code qonnect bench sites}, which measures what a component at hundreds of sites costs. */
 @Command(
         name = "sites",
+        header = "Measure planning for many sites",
         description =
                 "Places a component at many sites, and measures the bytes and the time of planning. Then takes a fifth of the"
                         + " sites offline for three days, and counts the decisions. Runs the production cores in this process, in"

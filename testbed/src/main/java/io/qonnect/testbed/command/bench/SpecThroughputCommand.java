@@ -9,6 +9,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "specs",
+        header = "Find the highest rate of new applications",
         description = {
             "Raises the rate of new applications in steps until the p99 from publishing to the effective decision exceeds a"
                     + " limit, and reports the highest rate that was sustained. Each step's applications are removed before"

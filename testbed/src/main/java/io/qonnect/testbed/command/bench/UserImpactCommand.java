@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 /** Measures what users notice of moves and faults, on clusters with real nodes. */
 @Command(
         name = "users",
+        header = "Count failed requests during moves and faults",
         description = {
             "Asks for the pages of some Bookinfos at a steady rate while their components are moved between clusters with real nodes, half of"
                     + " them to where they fail in one way or another; then while a cluster is cut off, a node is drained, its"

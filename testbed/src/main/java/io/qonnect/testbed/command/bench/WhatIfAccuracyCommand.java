@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "whatif",
+        header = "Compare what-if answers with what really happens",
         description = {
             "Asks random what-if questions, makes each real, waits until all has settled, and compares.",
             "Exit code 3 when an answer did not come true that had not warned of a race for room. Starts a federation of its own."

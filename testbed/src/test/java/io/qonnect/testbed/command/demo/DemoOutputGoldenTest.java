@@ -19,7 +19,7 @@ class DemoOutputGoldenTest {
     void tellsWhatMovedAndWhy() {
         assertThat(DemoOutputFormatter.step(2, step(true, 0.0, List.of()), false))
                 .isEqualTo("""
-                2. The wish changes to cost
+                2. The objective changes to cost
                    details   fog-energy   -> fog-cost
                    reviews   (new)        -> fog-cost
                    ratings   (new)        -> edge-cost
@@ -42,8 +42,8 @@ class DemoOutputGoldenTest {
     void formatsTable() {
         assertThat(DemoOutputFormatter.table(List.of(step(true, 0.0, List.of()))))
                 .isEqualTo("""
-                STEP                       TOOK    NOT AVAILABLE
-                the wish changes to cost   1.2 s   0 ms
+                STEP                            TOOK    NOT AVAILABLE
+                the objective changes to cost   1.2 s   0 ms
                 """);
     }
 
@@ -109,7 +109,7 @@ class DemoOutputGoldenTest {
         after.put("reviews", "fog-cost");
         after.put("ratings", "edge-cost");
         return new StepResult(
-                "the wish changes to cost",
+                "the objective changes to cost",
                 ok,
                 1234,
                 gap,
