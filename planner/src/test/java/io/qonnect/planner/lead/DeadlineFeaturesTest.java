@@ -255,6 +255,24 @@ class DeadlineFeaturesTest {
     }
 
     @Test
+    void aRollbackAndItsUndoingBeginNoRun() {
+        Wish first = publish(spec("", REPORT));
+        awaitCleanHour();
+        finish();
+        Wish second = publish(spec("", REPORT));
+        finish();
+        assertThat(starts()).containsExactly(1L, 2L);
+
+        rollBack(first);
+        finish();
+        assertThat(starts()).containsExactly(1L, 2L);
+        rollBack(second);
+        finish();
+
+        assertThat(starts()).containsExactly(1L, 2L);
+    }
+
+    @Test
     void aRollbackToOtherJobsRunsThemByTheirOldDeadline() {
         Wish first = publish(spec("", REPORT));
         Instant deadline = run().finishBy();

@@ -62,7 +62,9 @@ public final class JobRunRule {
                     .withState(last.state())
                     .withPlan(last.jobs().equals(asked.jobs()) ? last.plan() : null);
         }
-        boolean later = asked.finishBy().isAfter(last.spec().deadline(draft.input.wallClock()));
+        // a rollback that undoes another brings a later deadline back, whose run has been made
+        boolean later = !draft.input.wish().rollback()
+                && asked.finishBy().isAfter(last.spec().deadline(draft.input.wallClock()));
         boolean otherObjects = wasDone() && !draft.isDone(slot);
         if (!last.jobs().equals(asked.jobs()) || otherObjects || (later && (wasDone() || hasFailed(copy)))) {
             return begin();
