@@ -332,6 +332,20 @@ class DeadlineFeaturesTest {
     }
 
     @Test
+    void changedJobsWaitForTheMigrationAndTheOldOnesDoNotRunAgain() {
+        completeBesideHook(REPORT);
+
+        publish(withHook(CHANGED, "web:2"));
+        hookEnds(ComponentReport.HOOK_RUNS);
+        finish();
+        assertThat(starts()).containsExactly(1L);
+
+        hookEnds(ComponentReport.HOOKS_DONE);
+        finish();
+        assertThat(starts()).containsExactly(1L, 2L);
+    }
+
+    @Test
     void aWaitingRunKeepsItsHourAndTheOldVersionAfterAFailedMigration() {
         publish(withHook(REPORT, "web:1"));
         shop.obey("web");
@@ -339,6 +353,33 @@ class DeadlineFeaturesTest {
         hookEnds(ComponentReport.HOOK_FAILED);
 
         awaitCleanHour();
+
+        assertThat(starts()).containsExactly(1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", RUN})
+    void aFailoverAfterAFailedMigrationRepeatsNoCompletedJob(String fields) {
+        completeBesideHook(component("report", fields, job("report")));
+        publish(withHook(component("report", fields, job("report").replace("image: main", "image: next")), "web:2"));
+        hookEnds(ComponentReport.HOOK_FAILED);
+
+        shop.loseCluster("a");
+        shop.lead.heal("a");
+        shop.loseCluster("b");
+
+        assertThat(starts()).containsExactly(1L);
+    }
+
+    @Test
+    void aRollbackOfAFailedMigrationBeginsNoRun() {
+        Wish first = completeBesideHook(REPORT);
+        publish(withHook(CHANGED, "web:2"));
+        hookEnds(ComponentReport.HOOK_FAILED);
+        finish();
+
+        rollBack(first);
+        finish();
 
         assertThat(starts()).containsExactly(1L);
     }

@@ -10,9 +10,11 @@ import io.qonnect.kb.decision.Copy;
 import io.qonnect.kb.decision.CopyState;
 import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.decision.HookRun;
+import io.qonnect.kb.decision.Slot;
 import io.qonnect.kb.record.JsonHash;
-import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.BatchJobStatus.Run;
+import io.qonnect.kb.report.BatchJobStatus;
+import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.input.ObservedCopy;
@@ -115,6 +117,18 @@ public final class CopyJobs {
         return jobs.isEmpty()
                 ? null
                 : JsonHash.of(JsonNodeFactory.instance.arrayNode().addAll(jobs)).substring(0, HASH_LENGTH);
+    }
+
+    /** Returns the hash of all objects of a component, which sealing a value anew does not change. */
+    public static String hashOfObjects(ComponentSpec component) {
+        return JsonHash.of(SecretSealer.withoutCiphertext(
+                JsonNodeFactory.instance.arrayNode().addAll(component.manifests())));
+    }
+
+    /** Whether the newest wish changes objects of a component, and hooks before the upgrade keep the old ones in force. */
+    public static boolean changeAwaitsHooks(DecisionDraft draft, ComponentSpec newest) {
+        return draft.awaitsUpgradeHooks()
+                && !hashOfObjects(draft.slots.spec(Slot.first(newest.name()))).equals(hashOfObjects(newest));
     }
 
     /** Whether the newest wish lists the running Job with an unchanged manifest. */

@@ -1,14 +1,14 @@
 package io.qonnect.planner.copies.rules.jobs;
 
 import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.manifest.HookStage;
 import io.qonnect.kb.decision.ClusterChoice;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.decision.HookRun;
 import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.decision.Slot;
-import io.qonnect.kb.record.Json;
-import io.qonnect.kb.record.JsonHash;
 import io.qonnect.kb.report.CopyCondition;
-import io.qonnect.kb.seal.SecretSealer;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
@@ -33,17 +33,19 @@ public final class CompletedJobRule {
             if (choice == null || !component.hookJobs().isEmpty()) {
                 continue;
             }
-            if (choice.done() != null && !choice.done().equals(manifests(component))) {
-                // within one generation, the manifests differ only if their Secrets were sealed or opened
-                boolean restated = !draft.input.newGeneration();
-                draft.setChoice(choice.withDone(restated ? manifests(component) : null));
+            if (choice.done() != null
+                    && !mayAwaitHooks(draft)
+                    && !choice.done().equals(manifests(draft, component))) {
+                // within one version, the manifests differ only if their Secrets were sealed or opened
+                boolean restated = !draft.input.newGeneration() && !hooksHaveReleased(draft);
+                draft.setChoice(choice.withDone(restated ? manifests(draft, component) : null));
                 if (restated) {
                     draft.addCause(
                             DecisionCause.CopyReported,
                             "the Secrets of " + component.name() + " are stored in another form");
                 }
             } else if (choice.done() == null && isComplete(draft, component)) {
-                draft.setChoice(choice.withDone(manifests(component)));
+                draft.setChoice(choice.withDone(manifests(draft, component)));
                 draft.addCause(
                         DecisionCause.CopyReported, component.name() + " has done its work in " + choice.cluster());
             }
@@ -68,7 +70,21 @@ public final class CompletedJobRule {
                 || !(copy.is(CopyState.Serving) || copy.is(CopyState.Stranded))) {
             return false;
         }
-        return copy.generation() == draft.input.wish().generation() || CopyJobs.hasDoneAllWanted(draft, copy);
+        return copy.generation() == draft.input.wish().generation()
+                || (draft.awaitsUpgradeHooks() && copy.generation() == draft.slots.generation(copy.slot()))
+                || CopyJobs.hasDoneAllWanted(draft, copy);
+    }
+
+    /** Whether it is still open if hooks hold the newest wish back. That is decided when its scores arrive. */
+    private static boolean mayAwaitHooks(DecisionDraft draft) {
+        return draft.input.waitsForSheet() && draft.input.spec().ordersHooks();
+    }
+
+    /** Whether the hooks before an upgrade end in this step, so that the newest wish takes effect only now. */
+    private static boolean hooksHaveReleased(DecisionDraft draft) {
+        Decision current = draft.input.current();
+        HookRun before = current == null ? null : current.hooks();
+        return before != null && before.stage() == HookStage.PreUpgrade && !draft.awaitsUpgradeHooks();
     }
 
     private static void leaveIfRequired(DecisionDraft draft, CopyDraft copy) {
@@ -100,8 +116,9 @@ public final class CompletedJobRule {
         }
     }
 
-    private static String manifests(ComponentSpec component) {
-        return JsonHash.of(
-                SecretSealer.withoutCiphertext(Json.mapper().createArrayNode().addAll(component.manifests())));
+    /** Returns the hash of a component's objects. They are those of the old version while hooks hold an upgrade back. */
+    private static String manifests(DecisionDraft draft, ComponentSpec newest) {
+        return CopyJobs.hashOfObjects(
+                draft.awaitsUpgradeHooks() ? draft.slots.spec(Slot.first(newest.name())) : newest);
     }
 }

@@ -39,6 +39,10 @@ public final class JobRunRule {
 
     public static void apply(DecisionDraft draft) {
         for (ComponentSpec component : draft.input.spec().components()) {
+            if (CopyJobs.changeAwaitsHooks(draft, component)) {
+                // a new run would start with the objects of the old version
+                continue;
+            }
             RunSpec spec = component.run();
             JobRun last = draft.runs().get(component.name());
             if (spec == null) {
