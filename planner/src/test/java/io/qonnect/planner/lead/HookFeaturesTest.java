@@ -13,6 +13,7 @@ import io.qonnect.kb.application.manifest.Hooks;
 import io.qonnect.kb.cluster.ClusterClasses;
 import io.qonnect.kb.cluster.DataSupport;
 import io.qonnect.kb.cluster.ServedApi;
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -31,6 +32,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a hook before an upgrade together with tenants, entries, data, sealing and a pause. */
 class HookFeaturesTest {
@@ -152,6 +155,23 @@ class HookFeaturesTest {
         data.arrive();
         assertThat(data.shop.states()).containsExactly("db@b:Serving");
         assertThat(data.shop.command("db", "b").objects()).noneMatch(Hooks::isJob);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"Save", "Restore"})
+    void aComponentThatIsStoppedForItsMoveServesAgainBeforeItsMigration(Transfer.Step step) {
+        data.shop.publish(database(1), DataLead.SHEET);
+        data.runs("db", "a", 1);
+        data.drain("a");
+        data.advanceTo(step);
+
+        data.shop.publish(database(2), DataLead.SHEET);
+        assertThat(data.tasks()).contains("db@a:Preparing Keep");
+        assertThat(data.shop.lead.the("db", "a").generation()).isEqualTo(1);
+        assertThat(data.shop.command("db", "a").hooks()).isNull();
+
+        data.runs("db", "a", 1);
+        assertThat(data.shop.command("db", "a").hooks()).isEqualTo(HookStage.PreUpgrade);
     }
 
     private void dbHookSays(String reason) {

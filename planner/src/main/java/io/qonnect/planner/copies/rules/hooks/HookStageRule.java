@@ -52,7 +52,8 @@ public final class HookStageRule {
     /** Whether a slot runs its hooks now. In a move or a failover, the old version starts first. */
     private static boolean mayBegin(DecisionDraft draft, HookRun run, Slot slot) {
         CopyDraft copy = draft.targetCopy(slot);
-        if (copy == null) {
+        // a copy that was stopped for a move of its data has no pods, and a migration may need them
+        if (copy == null || copy.is(CopyState.Retired)) {
             return false;
         }
         if (copy.is(CopyState.Serving)
