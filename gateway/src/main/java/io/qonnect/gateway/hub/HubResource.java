@@ -1,5 +1,6 @@
 package io.qonnect.gateway.hub;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.qonnect.admission.application.ApplicationReader;
@@ -8,6 +9,9 @@ import io.qonnect.client.changes.ApplicationChange;
 import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.operation.PublishApplication;
 import io.qonnect.kb.application.Application;
+import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ComponentSpec;
+import io.qonnect.kb.application.RunSpec;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.DnsLabel;
 import io.qonnect.kb.problem.Problem;
@@ -172,6 +176,27 @@ public record HubResource(
     /** Returns the operation that publishes the resource, whose application has been read. */
     PublishApplication publication(Application application) {
         return new PublishApplication(application, document());
+    }
+
+    /** Returns the operation that publishes the resource again with the deadlines of the version in force, so that its Jobs begin no new run. */
+    PublishApplication repetition(Application application, ApplicationSpec inForce) {
+        if (inForce.runs().isEmpty()) {
+            return publication(application);
+        }
+        synchronized (HubResource.class) {
+            JsonNode document = Json.tryRead(document(), JsonNode.class).orElseThrow();
+            for (JsonNode component : document.at("/spec/components")) {
+                if (component.path("run") instanceof ObjectNode run) {
+                    inForce.component(component.path("name").asText())
+                            .map(ComponentSpec::run)
+                            .map(RunSpec::countedFrom)
+                            .ifPresent(time -> run.put("countedFrom", time.toString()));
+                }
+            }
+            byte[] dated = Json.bytes(document);
+            ReadResult<Application> read = ApplicationReader.read(dated);
+            return read.isOk() ? new PublishApplication(read.orElseThrow(), dated) : publication(application);
+        }
     }
 
     /** Returns the change of a publication, sealed if the federation seals. Sealing parses the document, as {@link #read} does. */

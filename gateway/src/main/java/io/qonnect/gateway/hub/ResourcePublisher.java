@@ -72,10 +72,8 @@ final class ResourcePublisher {
             sent = sent.acceptedAs(sealedVersion.get());
         }
         AppKey key = resource.key().orElseThrow();
-        if (sent == null
-                || !sent.isOf(resource)
-                || hasNewMetadata(resource, ownHash, sent)
-                || isWorthRepeating(resource, state(resource, hash, sent), sent)) {
+        boolean changed = sent == null || !sent.isOf(resource) || hasNewMetadata(resource, ownHash, sent);
+        if (sent == null || changed || isWorthRepeating(resource, state(resource, hash, sent), sent)) {
             Application application = resource.read().orElseThrow();
             Optional<Wish> current = context.current(key)
                     .filter(wish -> context.owner().equals(wish.owner())
@@ -94,7 +92,10 @@ final class ResourcePublisher {
                     context.report(resource, hold.health());
                     return hold.recheck();
                 }
-                PublishApplication publish = resource.publication(application);
+                PublishApplication publish = current.filter(any -> !changed && wasInForce(resource))
+                        .flatMap(Wish::wanted)
+                        .map(inForce -> resource.repetition(application, inForce))
+                        .orElseGet(() -> resource.publication(application));
                 ChangeContext request = context.change(headers(resource));
                 ReadResult<ApplicationChange> change = HubResource.seal(publish, request);
                 if (!change.isOk()) {
@@ -208,16 +209,20 @@ final class ResourcePublisher {
      * the doing of whoever wrote the spec. The repetition of a spec that was refused or lost is.
      */
     private String author(HubResource resource) {
+        return wasInForce(resource) || resource.onlyTakesOver()
+                ? context.owner()
+                : context.author().of(resource);
+    }
+
+    /** Whether a version was accepted when the resource was last sent as it is now, or since then. */
+    private boolean wasInForce(HubResource resource) {
         Publication sent = resource.status().published();
-        boolean wasInForce = sent != null
+        return sent != null
                 && sent.isOf(resource)
                 && resource.key()
                         .flatMap(context::current)
                         .filter(wish -> wish.generation() >= sent.offset())
                         .isPresent();
-        return wasInForce || resource.onlyTakesOver()
-                ? context.owner()
-                : context.author().of(resource);
     }
 
     private Publication publication(HubResource resource, long offset) {

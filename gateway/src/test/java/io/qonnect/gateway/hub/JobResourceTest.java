@@ -113,4 +113,19 @@ class JobResourceTest {
         hub.pass(2);
         assertThat(run().deadline(Instant.EPOCH)).isAfter(first.deadline(Instant.EPOCH));
     }
+
+    @Test
+    void otherClustersOfTheTenantKeepTheDeadline() throws IOException {
+        hub.tenants.apply("shop", "{clusters: [a, b]}");
+        hub.pass(3);
+        publish(REPORT);
+        RunSpec first = run();
+
+        hub.tenants.apply("shop", "{clusters: [a]}");
+        hub.pass(60);
+
+        assertThat(hub.wish("web").wanted().orElseThrow().components())
+                .allMatch(component -> component.affinity().clusterNames().equals(List.of("a")));
+        assertThat(run()).isEqualTo(first);
+    }
 }
