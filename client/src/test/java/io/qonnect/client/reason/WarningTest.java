@@ -19,8 +19,8 @@ class WarningTest {
             # Warnings
 
             Commands and previews warn about a change that is valid, but may not do what you expect. A warning does not stop the change;
-            for refusals, see [Error codes](bad-input.md). Each heading leads to the runbook. Words in italics stand for names and values, and words
-            in square brackets may be missing.
+            for refusals, see [Error codes](bad-input.md). Each heading links to the runbook. Words in italics stand for names and values, and words
+            in square brackets may be missing. PVC stands for PersistentVolumeClaim.
 
             <!-- Generated from WarningCode.java; edit the text there. -->
             """;
@@ -34,7 +34,7 @@ class WarningTest {
                         LinkedHashMap::new,
                         Collectors.mapping(WarningTest::row, Collectors.joining())))
                 .forEach((entry, rows) ->
-                        page.append("\n## [%s](runbook.md#%s)\n\n| message | what to do |\n|---|---|\n%s"
+                        page.append("\n## [%s](runbook.md#%s)\n\n| Message | What to do |\n|---|---|\n%s"
                                 .formatted(entry.heading(), entry.anchor(), rows)));
         if ("write".equals(System.getProperty("qonnect.golden"))) {
             Files.writeString(PAGE, page);

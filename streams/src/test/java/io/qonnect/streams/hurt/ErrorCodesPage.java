@@ -12,24 +12,31 @@ final class ErrorCodesPage {
     private static final String HEAD = """
         # Error codes
 
-        QONNECT checks everything that is written to its topics. A refused record changes nothing: what was accepted before
-        stays in force. The record is then on the topic `<topic>.dlt` with every problem, at most 50, and an event names them.
-        `./qonnect publish` finds most problems before it sends anything. Each message says where the problem is, and how to correct it.
+        QONNECT validates every record that is written to its Kafka topics. A refused record changes nothing, so the version
+        that was accepted before stays in force. QONNECT copies the record to the topic `<topic>.dlt` with up to 50 of its
+        problems, and an event names them. `./qonnect publish` finds most problems before it sends anything. Each message
+        says where the problem is, and how to correct it.
 
-        | limit | |
+        ## Size limits
+
+        | Subject | Limits |
         |---|---|
-        | a record | 1 MiB as written and as JSON, UTF-8, 100,000 lines, 32 levels, 25,000 values, 100 documents |
-        | an application | 1 MiB in its normal form, 3 MiB for the largest component, 256 components, 2,000 entries of `connectivity` |
-        | its [sealed](sealing.md) Secrets | 1,000 values. They count towards the 1 MiB as they are stored: a third longer, and about 500 bytes more each |
+        | A record | 1 MiB as written and as JSON, UTF-8, 100,000 lines, 32 levels, 25,000 values, 100 documents |
+        | An application | 1 MiB in its normal form, 3 MiB for the largest component, 256 components, 2,000 entries of `connectivity` |
+        | Its [encrypted](sealing.md) Secrets | 1,000 values. They count towards the 1 MiB as they are stored: a third longer, and about 500 bytes more each |
 
         Kafka limits only the compressed size of a record, so Streams, leads and the gateway unpack about 8 MiB at a time. A backlog of records that unpack
         to 20 MiB each is refused like any other. Kafka's client unpacks each record whole, however, and a much larger one can exhaust the heap.
         Give untrusted users [the gateway](api.md), or set `compression.type=uncompressed` on the topics that they write: the broker then refuses every
         batch that unpacks to more than the topic's `max.message.bytes`.
 
+        ## Codes
+
+        PVC stands for PersistentVolumeClaim.
+
         <!-- Generated from ErrorCodes.java; edit the text there. -->
 
-        | code | means | what to do |
+        | Code | Meaning | What to do |
         |---|---|---|
         """;
 

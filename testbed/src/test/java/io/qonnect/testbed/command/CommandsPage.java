@@ -1,71 +1,81 @@
 package io.qonnect.testbed.command;
 
+import static java.util.Objects.requireNonNull;
+
+import io.qonnect.cli.help.CommandGroup;
+import io.qonnect.cli.help.OptionSorter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Generates the Markdown reference of all commands from their {@code --help} texts. */
+/** Generates the Markdown reference of all commands from their {@code --help} texts, in the groups of the help. */
 final class CommandsPage {
-    /** Commands for contributors, which are documented on separate pages. */
-    private static final Set<String> LABORATORY = Set.of("bench", "simulate", "soak", "help");
+    /** The groups on the page. The commands for contributors are documented on separate pages. */
+    private static final List<CommandGroup> GROUPS = Stream.of(CommandGroup.values())
+            .filter(group -> group != CommandGroup.Develop)
+            .toList();
 
-    private final Map<String, CommandLine> commands = new LinkedHashMap<>();
+    private final CommandLine program;
+
+    /** How many commands have each row of an option. */
     private final Map<String, Long> rows;
 
     private CommandsPage(CommandLine program) {
-        program.getSubcommands().values().stream().distinct().forEach(this::add);
-        rows = commands.values().stream()
-                .flatMap(c -> c.getCommandSpec().options().stream())
+        this.program = program;
+        rows = GROUPS.stream()
+                .flatMap(group -> commands(program, group))
+                .flatMap(CommandsPage::leaves)
+                .flatMap(command -> command.options().stream())
                 .map(CommandsPage::row)
                 .collect(Collectors.groupingBy(row -> row, TreeMap::new, Collectors.counting()));
     }
 
-    private void add(CommandLine command) {
-        var spec = command.getCommandSpec();
-        if (spec.usageMessage().hidden() || LABORATORY.contains(spec.name())) {
-            return;
-        }
-        if (command.getSubcommands().isEmpty()) {
-            String path = spec.qualifiedName();
-            String names = Stream.concat(Stream.of(path.substring(path.indexOf(' ') + 1)), Stream.of(spec.aliases()))
-                    .collect(Collectors.joining(", "));
-            commands.put(names, command);
-        }
-        command.getSubcommands().values().forEach(this::add);
-    }
-
     static String of(CommandLine program) {
-        return new CommandsPage(program).text(program);
+        return new CommandsPage(program).text();
     }
 
-    private String text(CommandLine program) {
-        StringBuilder page = new StringBuilder("\n## Exit codes\n\n| code | means |\n|---|---|\n");
+    private static Stream<CommandSpec> commands(CommandLine program, CommandGroup group) {
+        return group.commands().stream()
+                .filter(name -> !name.equals("help"))
+                .map(name -> requireNonNull(program.getSubcommands().get(name)).getCommandSpec());
+    }
+
+    /** Returns the command, or its subcommands if it has any. */
+    private static Stream<CommandSpec> leaves(CommandSpec command) {
+        return command.subcommands().isEmpty()
+                ? Stream.of(command)
+                : command.subcommands().values().stream().distinct().flatMap(sub -> leaves(sub.getCommandSpec()));
+    }
+
+    private String text() {
+        StringBuilder page = new StringBuilder();
+        for (CommandGroup group : GROUPS) {
+            page.append("\n## " + group + "\n");
+            commands(program, group).flatMap(CommandsPage::leaves).forEach(command -> page.append(section(command)));
+        }
+        page.append("\n## Shared options\n\n| Option | Meaning |\n|---|---|\n");
+        rows.forEach((row, count) -> page.append(count > 1 ? row : ""));
+        page.append("\n## Exit codes\n\n| Code | Meaning |\n|---|---|\n");
         program.getCommandSpec()
                 .usageMessage()
                 .exitCodeList()
                 .forEach((code, means) -> page.append("| " + code + " | " + cell(means) + " |\n"));
-        page.append("\n## Shared options\n\n| option | means |\n|---|---|\n");
-        rows.forEach((row, count) -> page.append(count > 1 ? row : ""));
-        commands.forEach((names, command) -> page.append(section(names, command)));
         return page.toString();
     }
 
-    private String section(String names, CommandLine command) {
-        var spec = command.getCommandSpec();
+    private String section(CommandSpec command) {
         List<String> own = new ArrayList<>();
         List<String> shared = new ArrayList<>();
-        spec.positionalParameters().stream().map(CommandsPage::row).forEach(own::add);
-        spec.options().stream()
-                .sorted(Comparator.comparing(OptionSpec::longestName))
+        command.positionalParameters().stream().map(CommandsPage::row).forEach(own::add);
+        OptionSorter.sorted(command).stream()
                 .filter(option -> !option.usageHelp())
                 .forEach(option -> {
                     if (rows.getOrDefault(row(option), 0L) > 1) {
@@ -74,28 +84,43 @@ final class CommandsPage {
                         own.add(row(option));
                     }
                 });
-        String description = String.join(" ", spec.usageMessage().description())
-                .replaceAll("\\s+", " ")
-                .strip();
-        String table = own.isEmpty() ? "" : "\n| | |\n|---|---|\n" + String.join("", own);
+        shared.sort(Comparator.naturalOrder());
+        String path = command.qualifiedName();
+        String names = Stream.concat(Stream.of(path.substring(path.indexOf(' ') + 1)), Stream.of(command.aliases()))
+                .collect(Collectors.joining(", "));
+        String description = Stream.of(command.usageMessage().description())
+                .map(paragraph -> wrapped(prose(paragraph)))
+                .collect(Collectors.joining("\n\n"));
+        String table = own.isEmpty() ? "" : "\n| Argument or option | Meaning |\n|---|---|\n" + String.join("", own);
         String also = shared.isEmpty()
                 ? ""
                 : "\n" + wrapped("[Shared options](#shared-options): " + String.join(", ", shared)) + "\n";
-        return "\n## " + names + "\n\n" + wrapped(description) + "\n" + table + also;
+        return "\n### " + names + "\n\n" + description + "\n" + table + also;
     }
 
+    /**
+     * Returns the row of an option or argument. Alternatives are separate pieces of code, because GitHub needs a
+     * backslash before a bar in a table's code, and Python-Markdown would show that backslash.
+     */
     private static String row(ArgSpec arg) {
         String label = arg.paramLabel().startsWith("<") ? "FORMAT" : arg.paramLabel();
         String name = arg instanceof OptionSpec option
                 ? String.join("`, `", option.names()) + (option.arity().max() == 0 ? "" : " " + label)
                 : label;
-        return "| `" + cell(name) + "` | " + cell(String.join(" ", arg.description())) + " |\n";
+        return "| `" + name.replace("|", "` or `") + "` | " + cell(String.join(" ", arg.description())) + " |\n";
     }
 
     private static String cell(String text) {
+        return prose(text).replace("|", "\\|");
+    }
+
+    /** Returns a text of the help in one line. Options become code, and an asterisk outside of code is escaped. */
+    private static String prose(String text) {
+        String outsideCode = "(?=[^`]*(`[^`]*`[^`]*)*$)";
         return text.replaceAll("%n|\\s+", " ")
                 .replace("%%", "%")
-                .replace("|", "\\|")
+                .replaceAll("(?<![\\w-])--[a-z][a-z-]*" + outsideCode, "`$0`")
+                .replaceAll("\\*" + outsideCode, "\\\\*")
                 .strip();
     }
 
