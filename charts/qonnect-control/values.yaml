@@ -29,13 +29,13 @@ systemId: qonnect
 
 # Partitions over which a new federation spreads its applications; the upper limit for streams.replicas. Never change it afterwards.
 partitions: 12
-# Whether nodes of AWS, Google Cloud and Azure count as rented, and get estimates of power and carbon (docs/clouds.md).
+# Whether nodes of AWS, Google Cloud and Azure count as rented, and get estimates of power and carbon (docs/concepts/costs.md#cloud-estimates).
 cloudEstimates: false
-# Whether only declared labels satisfy the selector of a component with Secrets, and none that a cluster reports (docs/secrets.md).
+# Whether only declared labels satisfy the selector of a component with Secrets, and none that a cluster reports (docs/concepts/security.md#which-clusters-get-a-secret).
 requireDeclaredLabels: false
 
 sealing:
-  # Seals the values of Secrets (docs/sealing.md). A Job makes the keys, in the Secret RELEASE-keys. Keep a copy of it.
+  # Seals the values of Secrets (docs/tasks/encrypt-secrets.md). A Job makes the keys, in the Secret RELEASE-keys. Keep a copy of it.
   enabled: false
   # Refuses applications whose values were not sealed by their writer. Needs sealing.enabled.
   refuseClear: false
@@ -61,7 +61,7 @@ streams:
     limits: {memory: 768Mi}
 
 signals:
-  # The sources of readings, as docs/sources.md describes them. Empty: no pod runs for them.
+  # The sources of readings, as docs/reference/sources.md#running-sources describes them. Empty: no pod runs for them.
   sources: []
   # Secrets of this namespace. Each of their keys is a file that a source can name, as its keyFile.
   secrets: []
@@ -76,7 +76,7 @@ signals:
     limits: {memory: 384Mi}
 
 gateway:
-  # How users of the console and the HTTP API log in: oidc or kubernetes, as docs/logins.md describes them. Empty: no gateway runs.
+  # How users of the console and the HTTP API log in: oidc or kubernetes, as docs/tasks/single-sign-on.md describes them. Empty: no gateway runs.
   login: ""
   # The address at which browsers reach the gateway, such as https://qonnect.example.org. Required with oidc and with an Ingress.
   url: ""
@@ -141,7 +141,7 @@ gateway:
     limits: {memory: 640Mi}
 
 hub:
-  # Mirrors the Application resources of this cluster, as docs/gitops.md describes it. Needs gateway.login.
+  # Mirrors the Application resources of this cluster, as docs/tasks/use-gitops.md describes it. Needs gateway.login.
   enabled: false
   # The name by which this hub owns applications. Keep it when the hub is rebuilt; give two hubs of one federation different names.
   name: main

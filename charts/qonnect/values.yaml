@@ -111,7 +111,7 @@ strimzi:
   replicas: 1
   # A KafkaUser with its rights for leads and Streams, for operators, for sources, for gateways, and for each agent.
   users: false
-  # Lets these users read the settings of the brokers, as they always may with kafka.strimzi. See docs/security.md, "A Kafka that others use".
+  # Lets these users read the settings of the brokers, as they always may with kafka.strimzi. See docs/reference/credentials.md, "A Kafka that others use".
   brokerSettings: false
   # scram-sha-512 or tls, as the listener wants it.
   authentication: scram-sha-512

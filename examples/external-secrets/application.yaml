@@ -1,4 +1,4 @@
-# The password stays in a vault. Kafka has only its name. What the members need: docs/security.md, "Secrets".
+# The password stays in a vault. Kafka has only its name. What the members need: docs/reference/credentials.md, "Secrets".
 apiVersion: qonnect.io/v1alpha1
 kind: Application
 metadata: {name: ledger}

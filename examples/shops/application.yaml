@@ -1,4 +1,4 @@
-# A till in every shop, and their backend in two zones. See docs/spread.md.
+# A till in every shop, and their backend in two zones. See docs/concepts/spread.md.
 apiVersion: qonnect.io/v1alpha1
 kind: Application
 metadata: {name: shops}

@@ -1,4 +1,4 @@
-# An application that follows a metric of its own. See docs/signals.md.
+# An application that follows a metric of its own. See docs/reference/sources.md.
 apiVersion: qonnect.io/v1alpha1
 kind: Application
 metadata: {name: thirsty}

@@ -1,4 +1,4 @@
-# A web server that reads much from a cache. The cache must stay in the cloud. See docs/traffic.md.
+# A web server that reads much from a cache. The cache must stay in the cloud. See docs/concepts/costs.md#traffic.
 apiVersion: qonnect.io/v1alpha1
 kind: Application
 metadata: {name: chatty}

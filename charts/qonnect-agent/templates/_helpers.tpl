@@ -31,7 +31,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- $missing = append $missing "kafka.bootstrapServers is not set; it must be where the federation's Kafka is. Add: --set kafka.bootstrapServers=HOST:PORT" }}
 {{- end }}
 {{- if not .Values.image.repository }}
-{{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/installing.md), and add: --set image.repository=REGISTRY/qonnect-agent" }}
+{{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/tasks/install.md), and add: --set image.repository=REGISTRY/qonnect-agent" }}
 {{- end }}
 {{- if and .Values.heartbeatInterval .Values.watchdog.enabled }}
 {{- $missing = append $missing "heartbeatInterval and watchdog.enabled are both set, but a watchdog needs a heartbeat every second. Remove one of them" }}

@@ -30,7 +30,7 @@
 {{- end }}
 {{- range $key, $meaning := dict "issuer" "be the address of the OpenID provider" "clientId" "be the gateway's client ID at the provider" "secret" "name a Secret with the keys cookie-key and client-secret" "grants" "list who may do what" }}
 {{- if not (get $gateway.oidc $key) }}
-{{- $missing = append $missing (printf "gateway.oidc.%s is not set; it must %s (docs/logins.md)." $key $meaning) }}
+{{- $missing = append $missing (printf "gateway.oidc.%s is not set; it must %s (docs/tasks/single-sign-on.md)." $key $meaning) }}
 {{- end }}
 {{- end }}
 {{- end }}

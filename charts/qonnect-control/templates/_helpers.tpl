@@ -21,7 +21,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- $missing = append $missing "etcd.endpoints is not set; it must be where etcd is, which this chart does not bring. Add: --set etcd.endpoints=http://HOST:PORT" }}
 {{- end }}
 {{- if not .Values.image.repository }}
-{{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/installing.md), and add: --set image.repository=REGISTRY/qonnect-control" }}
+{{- $missing = append $missing "image.repository is not set; there is no public image. Build and push it (docs/tasks/install.md), and add: --set image.repository=REGISTRY/qonnect-control" }}
 {{- end }}
 {{- if and (.Values.sealing).refuseClear (not (or .Values.sealing.enabled .Values.sealing.undo)) }}
 {{- $missing = append $missing "sealing.refuseClear is set, but nothing is sealed, so every Secret would be refused. Add: --set sealing.enabled=true" }}

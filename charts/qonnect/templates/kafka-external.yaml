@@ -3,7 +3,7 @@
 {{- fail "kafka.external is not for a broker of Strimzi. Open that one with strimzi.users and strimzi.listener." }}
 {{- end }}
 {{- if not .Values.control.kafka.secret }}
-{{- fail "kafka.external needs a certificate and users. Let `qonnect install` make them (docs/installing.md)." }}
+{{- fail "kafka.external needs a certificate and users. Let `qonnect install` make them (docs/tasks/install.md)." }}
 {{- end }}
 {{- with .Values.kafka.external }}
 {{- if and .sourceRanges (eq .type "NodePort") }}

@@ -1,5 +1,5 @@
 /*
- * The fencing rule (docs/architecture.md, Deciding), for one application and one member cluster.
+ * The fencing rule (docs/concepts/architecture.md, Deciding), for one application and one member cluster.
  *
  * Two lead replicas campaign for a lease that may expire at any moment, whatever its holder believes. Each replica keeps
  * what it knew of the log. Its appends may be delayed for any time, get lost, or succeed without an answer. A paused

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that links in the documentation, and references to it in the code, have a target. */
 class DocumentationTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path RELEASED_LINKS = ROOT.resolve("cli/src/test/resources/released-links.txt");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern PAGE = Pattern.compile("(?<![\\w/.-])(docs/[\\w/-]+\\.md)(?:#([\\w-]+))?");
     private static final Pattern TEST_CLASS = Pattern.compile("`([A-Z]\\w*[a-z]\\w*(?:Test|IT))\\b");
@@ -41,6 +42,34 @@ class DocumentationTest {
         Stream<Path> sources = files.stream()
                 .filter(f -> SOURCE.matcher(f.getFileName().toString()).matches());
         assertThat(sources.flatMap(source -> missing(source, PAGE, ROOT))).isEmpty();
+    }
+
+    @Test
+    void linksOfReleasesStillHaveTargets() {
+        assertThat(missing(RELEASED_LINKS, PAGE, ROOT)).isEmpty();
+    }
+
+    /** The site takes its sidebar from the index. A page that only forwards a released link needs no entry. */
+    @Test
+    void indexListsEveryPage() {
+        Path docs = ROOT.resolve("docs");
+        String index = read(docs.resolve("README.md"));
+        String released = read(RELEASED_LINKS);
+
+        assertThat(pages().filter(page -> page.startsWith(docs))
+                        .map(page -> docs.relativize(page).toString())
+                        .filter(page -> !index.contains("](" + page + ")") && !released.contains("docs/" + page)))
+                .containsExactly("README.md");
+    }
+
+    @Test
+    void everyTaskHasPrerequisitesStepsACheckAndAWayBack() {
+        assertThat(pages().filter(page -> page.startsWith(ROOT.resolve("docs/tasks"))))
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(read(page).lines().filter(line -> line.startsWith("## ")))
+                        .as(page.toString())
+                        .containsSubsequence("## Prerequisites", "## Steps", "## Check the result")
+                        .containsAnyOf("## Undo", "## Downgrade"));
     }
 
     @Test

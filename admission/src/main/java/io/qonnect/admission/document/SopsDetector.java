@@ -40,7 +40,7 @@ public final class SopsDetector {
                         "is encrypted by SOPS",
                         "QONNECT does not decrypt, so the cluster would get the ciphertext",
                         "Publish what `sops --decrypt FILE` prints, or keep the values out of Kafka with an"
-                                + " ExternalSecret: docs/security.md"))
+                                + " ExternalSecret: docs/reference/credentials.md"))
                 : Optional.empty();
     }
 

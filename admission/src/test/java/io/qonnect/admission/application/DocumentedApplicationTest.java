@@ -28,7 +28,7 @@ class DocumentedApplicationTest {
             """.getBytes(StandardCharsets.UTF_8);
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/application.md"})
+    @ValueSource(strings = {"README.md", "docs/reference/application.md"})
     void isTaken(String document) throws IOException {
         List<ReadResult<Application>> applications = YAML.matcher(
                         Files.readString(Path.of("..").resolve(document)))

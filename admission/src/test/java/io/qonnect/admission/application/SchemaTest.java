@@ -42,7 +42,7 @@ class SchemaTest {
 
     @Test
     void describesTheReadingsOfTheManual() {
-        String manual = new String(bytes(Path.of("../docs/signals.md")), StandardCharsets.UTF_8);
+        String manual = new String(bytes(Path.of("../docs/reference/sources.md")), StandardCharsets.UTF_8);
         List<String> examples = Pattern.compile("```json\\n([^`]*)```")
                 .matcher(manual)
                 .results()

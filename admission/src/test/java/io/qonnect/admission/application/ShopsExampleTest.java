@@ -35,7 +35,7 @@ class ShopsExampleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "../../docs/spread.md"})
+    @ValueSource(strings = {"README.md", "../../docs/tasks/roll-out-to-sites.md"})
     void eachEditInTheCommandsChangesOnlyTheTill(String page) throws IOException {
         String document = Files.readString(FOLDER.resolve("application.yaml"));
         ApplicationSpec before = read(document);

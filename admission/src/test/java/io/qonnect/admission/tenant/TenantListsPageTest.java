@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the tables of {@code docs/tenant-lists.md} say what the code allows. A failure prints the right row. */
+/** Checks that the tables of {@code docs/reference/tenants.md} say what the code allows. A failure prints the right row. */
 class TenantListsPageTest {
-    private static final Path PAGE = Path.of("../docs/tenant-lists.md");
+    private static final Path PAGE = Path.of("../docs/reference/tenants.md");
 
     @Test
     void showsTheBuiltInEntriesOfEveryList() throws IOException {

@@ -48,7 +48,7 @@ class SavingsReportFormatterTest {
     void printsWhatTheManualShows() throws IOException {
         String text = SavingsReportFormatter.text(savings(), false);
         assertThat(text).contains("Estimates", "0.9 EUR (22.5 %)", "-50 Wh (-4.2 %)", "carbon in east");
-        assertThat(Files.readString(Path.of("../docs/savings.md"))).contains(text);
+        assertThat(Files.readString(Path.of("../docs/reference/savings.md"))).contains(text);
     }
 
     @Test
@@ -103,7 +103,7 @@ class SavingsReportFormatterTest {
         String text = SavingsTeamFormatter.byMonth(savings(), Integer.MAX_VALUE);
 
         assertThat(text).containsPattern("2026-05 +24 h +shop +1 +1 EUR saved \\(20.8 %\\) +40 Wh more");
-        assertThat(Files.readString(Path.of("../docs/savings.md"))).contains(text);
+        assertThat(Files.readString(Path.of("../docs/reference/savings.md"))).contains(text);
     }
 
     @ParameterizedTest

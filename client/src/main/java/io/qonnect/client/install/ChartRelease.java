@@ -39,7 +39,7 @@ record ChartRelease(KubeContext cluster, String name) {
         String version = get("metadata").path("version").asText();
         if (ProductVersion.isValid(version) && ProductVersion.ORDER.compare(version, ProductVersion.CURRENT) > 0) {
             throw RequestFailed.notAccepted(cluster.name() + " runs QONNECT " + version + ", and this command line is "
-                    + ProductVersion.CURRENT + ". Use the newer one, or go back with Helm (docs/upgrading.md).");
+                    + ProductVersion.CURRENT + ". Use the newer one, or go back with Helm (docs/tasks/upgrade.md).");
         }
         if (!version.equals(ProductVersion.CURRENT)) {
             Stream.of("", "mover.", "control.", "agent.", "agent.mover.")

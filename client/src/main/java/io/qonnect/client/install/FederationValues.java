@@ -66,7 +66,7 @@ final class FederationValues {
         }
         if (own != null && hasBroker(earlier)) {
             throw RequestFailed.refused(
-                    "This federation is stored in the chart's broker, which --bootstrap-servers would remove. Follow \"Go on to a replicated Kafka\" in docs/installing.md.");
+                    "This federation is stored in the chart's broker, which --bootstrap-servers would remove. Follow \"Go on to a replicated Kafka\" in docs/tasks/install.md.");
         }
     }
 

@@ -88,7 +88,7 @@ public final class AgentUserCheck {
                 "The agent's user can administer Kafka or use the topics of the whole federation, so no invitation was made."
                         + " Give the agent a user of its own, with only the permissions that `qonnect acls agent` prints."
                         + " If it has only those, the brokers have allow.everyone.if.no.acl.found=true, which opens to every user what has no permission yet."
-                        + " Then apply those of `qonnect acls lead`, and limit the Kafka cluster to its administrators (docs/security.md, \"A Kafka that others use\").");
+                        + " Then apply those of `qonnect acls lead`, and limit the Kafka cluster to its administrators (docs/reference/credentials.md, \"A Kafka that others use\").");
     }
 
     /** Whether the user may read or write the registrations of all clusters, which no agent may. */

@@ -36,6 +36,6 @@ final class ReadPermissionCheck {
         return RequestFailed.notAccepted(
                 "This command reads the topics of QONNECT, which this Kafka user may not; nothing"
                         + " was done. The role submitter can only run publish and delete, without --wait and --dry-run=server,"
-                        + " and the role feed only publish-reading. For more, use the role publisher: docs/security.md.");
+                        + " and the role feed only publish-reading. For more, use the role publisher: docs/reference/credentials.md.");
     }
 }

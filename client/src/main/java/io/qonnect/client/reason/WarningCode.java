@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of warnings, with their words as {@link Template}s. The page docs/warnings.md is generated from this list. */
+/** The kinds of warnings, with their words as {@link Template}s. The page docs/reference/warnings.md is generated from this list. */
 public enum WarningCode {
     CLAIMS_DELETED(
             Form.ALERT,

@@ -209,7 +209,7 @@ public final class KafkaAcls {
                 %selse
                   echo 'The permission to read the settings of the brokers was not granted: Kafka lists no permission on the cluster.' \\
                     'With allow.everyone.if.no.acl.found=true, the first one would lock out the administrators.' \\
-                    'Grant theirs first (docs/security.md, "A Kafka that others use"), and run this again.' >&2
+                    'Grant theirs first (docs/reference/credentials.md, "A Kafka that others use"), and run this again.' >&2
                   false
                 fi
                 """.formatted(BROKER_SETTINGS.command(principal));

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 
 /** Checks the words of warnings. {@code -Dqonnect.golden=write} regenerates their page. */
 class WarningTest {
-    private static final Path PAGE = Path.of("../docs/warnings.md");
+    private static final Path PAGE = Path.of("../docs/reference/warnings.md");
     private static final String HEAD = """
             # Warnings
 
             Commands and previews warn about a change that is valid, but may not do what you expect. A warning does not stop the change;
-            for refusals, see [Error codes](bad-input.md). Each heading links to the runbook. Words in italics stand for names and values, and words
+            for refusals, see [Error codes](errors.md). Each heading links to the runbook. Words in italics stand for names and values, and words
             in square brackets may be missing. PVC stands for PersistentVolumeClaim.
 
             <!-- Generated from WarningCode.java; edit the text there. -->
@@ -34,7 +34,7 @@ class WarningTest {
                         LinkedHashMap::new,
                         Collectors.mapping(WarningTest::row, Collectors.joining())))
                 .forEach((entry, rows) ->
-                        page.append("\n## [%s](runbook.md#%s)\n\n| Message | What to do |\n|---|---|\n%s"
+                        page.append("\n## [%s](../runbook.md#%s)\n\n| Message | What to do |\n|---|---|\n%s"
                                 .formatted(entry.heading(), entry.anchor(), rows)));
         if ("write".equals(System.getProperty("qonnect.golden"))) {
             Files.writeString(PAGE, page);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class GlossaryTest {
     @Test
     void explainsEveryState() throws IOException {
-        assertThat(Files.readString(Path.of("../docs/glossary.md")))
+        assertThat(Files.readString(Path.of("../docs/concepts/health.md")))
                 .contains(rows("application", AppState.values()))
                 .contains(rows("copy", CopyState.values()))
                 .contains(rows("cluster", ClusterStatus.State.values()))

@@ -24,7 +24,7 @@ public final class AuthFailureExplainer {
             }
             if (t instanceof AuthorizationException) {
                 return Optional.of("Kafka does not allow it (" + reason(t)
-                        + "); give this user its rights, which docs/security.md lists");
+                        + "); give this user its rights, which docs/reference/credentials.md lists");
             }
         }
         return Optional.empty();

@@ -94,7 +94,7 @@ final class ApplicationChangeHandlers {
                         status.publicKey(), status.keyIds(), status.refusesClear(), status.undone(), null))
                 .orElseThrow(() -> new ApiError(
                         404,
-                        "This federation does not seal Secrets. An operator can turn sealing on: docs/sealing.md.")));
+                        "This federation does not seal Secrets. An operator can turn sealing on: docs/tasks/encrypt-secrets.md.")));
     }
 
     ApiReply setWeights(ApiRequest request) {

@@ -59,7 +59,7 @@ class HubMetricsTest {
                 .map(Meter::getId)
                 .map(id -> id.getName().replace('.', '_') + (id.getType() == Meter.Type.COUNTER ? "_total" : ""))
                 .collect(Collectors.toSet());
-        assertThat(named("../docs/monitoring.md")).isEqualTo(served);
+        assertThat(named("../docs/reference/monitoring.md")).isEqualTo(served);
         assertThat(named("../charts/qonnect-control/files/alerts.yaml"))
                 .isNotEmpty()
                 .isSubsetOf(served);

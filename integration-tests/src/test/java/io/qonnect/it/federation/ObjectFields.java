@@ -24,7 +24,7 @@ final class ObjectFields {
     private static final Pattern OF_CLUSTER = Pattern.compile(
             "[^ ]+ (/status/.*|/metadata/(uid|resourceVersion|generation|creationTimestamp|managedFields/.*|ownerReferences/\\d+/uid)|/spec/(clusterIPs?.*|volumeName|ports/\\d+/nodePort)|.*controller-uid|.*/(deployment|pv|volume(\\.beta)?)\\.kubernetes\\.io/.*)");
 
-    /** The marks of either manager. docs/charts.md lists them with the other differences. */
+    /** The marks of either manager. docs/reference/manifests.md lists them with the other differences. */
     private static final Pattern OF_MANAGER = Pattern.compile(
             ".*/(labels|annotations)/(qonnect\\.io|meta\\.helm\\.sh)/.*|[^ ]+ /metadata/(labels/app\\.kubernetes\\.io/managed-by|annotations/argocd\\.argoproj\\.io/hook)");
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keeps a gateway under load while its Kafka is killed, and prints the figures of docs/performance.md. */
+/** Keeps a gateway under load while its Kafka is killed, and prints the figures of docs/reference/performance.md. */
 @NeedsTools
 @Tag("slow")
 class GatewayLoadIT {

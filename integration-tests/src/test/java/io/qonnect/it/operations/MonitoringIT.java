@@ -158,7 +158,7 @@ class MonitoringIT {
         operator.run("publish-reading", "--all", "water.usage", "1.8 l/kWh");
         beginRolloutToSites();
         List<String> listed = Pattern.compile("\n\\| `(qonnect_(?!hub_|sealing_)\\w+)")
-                .matcher(Files.readString(Path.of("../docs/monitoring.md")))
+                .matcher(Files.readString(Path.of("../docs/reference/monitoring.md")))
                 .results()
                 .map(row -> row.group(1))
                 .toList();

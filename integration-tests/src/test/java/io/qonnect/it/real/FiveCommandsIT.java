@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/installing.md on three empty clusters. */
+/** Follows docs/tasks/install.md on three empty clusters. */
 @NeedsRealNodes
 @Tag("slow")
 class FiveCommandsIT {

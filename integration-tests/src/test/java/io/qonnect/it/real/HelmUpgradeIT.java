@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Upgrades the charts of a release to the present version and back, with the command of docs/upgrading.md, while wishes
+ * Upgrades the charts of a release to the present version and back, with the command of docs/tasks/upgrade.md, while wishes
  * arrive and users request Bookinfo's page. The order of the upgrades is random; {@code -Dqonnect.seed=N} reproduces
  * the order of an earlier run.
  *

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 
 /**
- * QONNECT as docs/helm.md recommends it, installed with that page's commands. It has fewer replicas than the chart's
+ * QONNECT as docs/tasks/install-with-helm.md recommends it, installed with that page's commands. It has fewer replicas than the chart's
  * defaults, so that it fits on two cores.
  */
 final class RecommendedInstallation implements AutoCloseable {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests a complete login with Dex, with the settings of the recipe in docs/login-providers.md. */
+/** Tests a complete login with Dex, with the settings of the recipe in docs/tasks/single-sign-on.md#recipes-for-providers. */
 @NeedsTools
 @Tag("slow")
 @Timeout(value = 20, unit = TimeUnit.MINUTES)

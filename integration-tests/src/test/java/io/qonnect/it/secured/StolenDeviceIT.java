@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plays a stolen cluster with its own Kafka user, and follows the advice of docs/secrets.md and docs/security.md. */
+/** Plays a stolen cluster with its own Kafka user, and follows the advice of docs/concepts/security.md#which-clusters-get-a-secret and docs/reference/credentials.md. */
 @NeedsTools
 @Tag("slow")
 class StolenDeviceIT {

@@ -61,7 +61,7 @@ class CompressedRecordsIT {
         }
     }
 
-    /** The setting that docs/bad-input.md recommends for untrusted producers. */
+    /** The setting that docs/reference/errors.md recommends for untrusted producers. */
     @Test
     void brokerLimitsUncompressedSizeOfUncompressedTopic() throws Exception {
         NewTopic topic = new NewTopic("plain", 1, (short) 1)

@@ -2,7 +2,7 @@ package io.qonnect.kb.event;
 
 /**
  * The reasons of events. Other programs and older versions match these values, so a reason is never renamed.
- * docs/events.md says what each one means.
+ * docs/reference/monitoring.md says what each one means.
  */
 public final class EventReasons {
     // Reasons of events about applications

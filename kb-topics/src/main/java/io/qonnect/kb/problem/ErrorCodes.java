@@ -7,10 +7,10 @@ import java.lang.annotation.Target;
 
 /**
  * The codes with which input is refused. Dead letters and API replies contain them, so a code is never renamed.
- * docs/bad-input.md is generated from this class.
+ * docs/reference/errors.md is generated from this class.
  */
 public final class ErrorCodes {
-    /** The description of an error code in docs/bad-input.md. */
+    /** The description of an error code in docs/reference/errors.md. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.FIELD)
     public @interface Doc {

@@ -1,4 +1,4 @@
-/** Keys, and the sealed form of Secrets. All encryption is jose4j's JWE; docs/sealing.md describes the formats. */
+/** Keys, and the sealed form of Secrets. All encryption is jose4j's JWE; docs/reference/credentials.md describes the formats. */
 @NullMarked
 package io.qonnect.kb.seal;
 

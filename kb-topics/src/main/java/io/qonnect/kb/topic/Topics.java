@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The topic catalogue, which defines each topic once. Names are {@code qonnect.<what>.v1}; docs/architecture.md has a
+ * The topic catalogue, which defines each topic once. Names are {@code qonnect.<what>.v1}; docs/concepts/architecture.md has a
  * table of the topics.
  */
 public final class Topics {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The state of one replica in the leadership protocol. A follower that is granted an epoch appends a barrier, the first
  * record of its term. Once the barrier is read back as effective and all other inputs are applied, the replica leads
- * until the term ends ({@link TermEnd}). No I/O; not thread safe. docs/architecture.md explains how terms fence each
+ * until the term ends ({@link TermEnd}). No I/O; not thread safe. docs/concepts/architecture.md explains how terms fence each
  * other.
  */
 public final class LeadershipStateMachine {

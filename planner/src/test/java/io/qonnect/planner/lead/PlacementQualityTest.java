@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares the lead's joint choice with placing the components one by one, and with the proven optimum. Every build
- * runs a few instances; {@code -Dplacement.seeds=200} runs the instances that docs/performance.md reports.
+ * runs a few instances; {@code -Dplacement.seeds=200} runs the instances that docs/development/verification.md reports.
  */
 class PlacementQualityTest {
     private static final int SEEDS = Integer.getInteger("placement.seeds", 7);

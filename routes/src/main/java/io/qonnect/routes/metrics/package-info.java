@@ -1,4 +1,4 @@
-/** The metrics of a lead. They are listed in docs/monitoring.md. */
+/** The metrics of a lead. They are listed in docs/reference/monitoring.md. */
 @NullMarked
 package io.qonnect.routes.metrics;
 

@@ -114,7 +114,7 @@ class MetricSourceFileReaderTest {
 
     @Test
     void acceptsTheExamplesOfTheManualWhichNamesEverySetting() throws IOException {
-        String page = Files.readString(Path.of("../docs/sources.md"));
+        String page = Files.readString(Path.of("../docs/reference/sources.md"));
         for (String file : List.of("token", "maps-key", "tariff.csv")) {
             Files.createFile(folder.resolve(file));
         }

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that every invalid record becomes a dead letter with the code that {@code docs/bad-input.md} lists.
+ * Tests that every invalid record becomes a dead letter with the code that {@code docs/reference/errors.md} lists.
  * {@code -Dqonnect.golden=write} regenerates that page.
  */
 class BadRecordTest {
-    private static final Path TABLE = Path.of("..", "docs", "bad-input.md");
+    private static final Path TABLE = Path.of("..", "docs", "reference", "errors.md");
     private static final int MOST_LETTER_BYTES = 200_000;
 
     static List<BadRecord> records() {
@@ -60,7 +60,7 @@ class BadRecordTest {
             Files.writeString(TABLE, table);
         }
         assertThat(Files.readString(TABLE))
-                .as("docs/bad-input.md; write it again with mvn -pl streams -am test -Dtest=BadRecordTest"
+                .as("docs/reference/errors.md; write it again with mvn -pl streams -am test -Dtest=BadRecordTest"
                         + " -Dsurefire.failIfNoSpecifiedTests=false -Dqonnect.golden=write")
                 .isEqualTo(table);
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates docs/bad-input.md from {@link ErrorCodes}. */
+/** Generates docs/reference/errors.md from {@link ErrorCodes}. */
 final class ErrorCodesPage {
     private static final String HEAD = """
         # Error codes
@@ -23,7 +23,7 @@ final class ErrorCodesPage {
         |---|---|
         | A record | 1 MiB as written and as JSON, UTF-8, 100,000 lines, 32 levels, 25,000 values, 100 documents |
         | An application | 1 MiB in its normal form, 3 MiB for the largest component, 256 components, 2,000 entries of `connectivity` |
-        | Its [encrypted](sealing.md) Secrets | 1,000 values. They count towards the 1 MiB as they are stored: a third longer, and about 500 bytes more each |
+        | Its [encrypted](../tasks/encrypt-secrets.md) Secrets | 1,000 values. They count towards the 1 MiB as they are stored: a third longer, and about 500 bytes more each |
 
         Kafka limits only the compressed size of a record, so Streams, leads and the gateway unpack about 8 MiB at a time. A backlog of records that unpack
         to 20 MiB each is refused like any other. Kafka's client unpacks each record whole, however, and a much larger one can exhaust the heap.

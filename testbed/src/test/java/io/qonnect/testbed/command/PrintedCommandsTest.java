@@ -101,7 +101,7 @@ class PrintedCommandsTest {
      */
     @Test
     void documentedUpgradesSetImageTag() throws IOException {
-        String document = Files.readString(Path.of("../docs/upgrading.md")).replaceAll("\\\\\n +", "");
+        String document = Files.readString(Path.of("../docs/tasks/upgrade.md")).replaceAll("\\\\\n +", "");
         List<String> commands = document.lines()
                 .filter(l -> l.matches(" +helm upgrade .*--reset-then-reuse-values.*"))
                 .toList();

@@ -12,16 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the reference pages match the code. */
 class ReferenceTest {
-    private static final Path DOCS = Path.of("../docs");
+    private static final Path DOCS = Path.of("../docs/reference");
     private static final String GENERATED = "<!-- generated from here on -->\n";
+    private static final Pattern EVENT_ROW = Pattern.compile("\n\\| (?:`|\\[)([A-Za-z-]+)(?:`|])");
 
     /**
      * Expects the reference page of commands to match the help texts. Run with {@code -Dqonnect.golden=write} to
@@ -37,7 +36,7 @@ class ReferenceTest {
             Files.writeString(page, wanted);
         }
         assertThat(Files.readString(page))
-                .as("docs/commands.md; write it again with mvn -pl testbed -am test -Dtest=ReferenceTest"
+                .as("docs/reference/commands.md; write it again with mvn -pl testbed -am test -Dtest=ReferenceTest"
                         + " -Dsurefire.failIfNoSpecifiedTests=false -Dqonnect.golden=write")
                 .isEqualTo(wanted);
     }
@@ -56,11 +55,11 @@ class ReferenceTest {
                 "client",
                 "cli",
                 "gateway")) {
-            read.addAll(found("\"(QONNECT_[A-Z_]+)\"", Path.of("..", folder, "src/main/java"), text -> true));
+            read.addAll(found("\"(QONNECT_[A-Z_]+)\"", Path.of("..", folder, "src/main/java")));
         }
-        read.addAll(found("\\$\\{(QONNECT_[A-Z_]+)", Path.of("../bin/launch"), text -> true));
-        read.addAll(found("\\$\\{(QONNECT_[A-Z_]+)", Path.of("../qonnect"), text -> true));
-        assertThat(found("\\| `(QONNECT_[A-Z_]+)`", DOCS.resolve("settings.md"), text -> true))
+        read.addAll(found("\\$\\{(QONNECT_[A-Z_]+)", Path.of("../bin/launch")));
+        read.addAll(found("\\$\\{(QONNECT_[A-Z_]+)", Path.of("../qonnect")));
+        assertThat(found("\\| `(QONNECT_[A-Z_]+)`", DOCS.resolve("settings.md")))
                 .containsExactlyInAnyOrderElementsOf(read);
     }
 
@@ -70,24 +69,22 @@ class ReferenceTest {
         for (Field field : EventReasons.class.getFields()) {
             declared.add((String) field.get(null));
         }
+        String page = Files.readString(DOCS.resolve("monitoring.md"));
+        String section = page.substring(page.indexOf("\n## Events\n"));
 
-        assertThat(found("\n\\| (?:`|\\[)([A-Za-z-]+)(?:`|])", DOCS.resolve("events.md"), text -> true))
+        assertThat(EVENT_ROW.matcher(section).results().map(row -> row.group(1)).distinct())
                 .containsExactlyInAnyOrderElementsOf(declared);
     }
 
-    /** Returns capture group 1 of every match of a pattern in the selected files below a path. */
-    private static Set<String> found(String pattern, Path path, Predicate<String> isMeant) throws IOException {
+    /** Returns capture group 1 of every match of a pattern in the files below a path. */
+    private static Set<String> found(String pattern, Path path) throws IOException {
         Set<String> found = new TreeSet<>();
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                String text = Files.readString(file);
-                if (isMeant.test(text)) {
-                    found.addAll(Pattern.compile(pattern)
-                            .matcher(text)
-                            .results()
-                            .map(result -> result.group(1))
-                            .collect(Collectors.toSet()));
-                }
+                Pattern.compile(pattern)
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(result -> found.add(result.group(1)));
             }
         }
         return found;

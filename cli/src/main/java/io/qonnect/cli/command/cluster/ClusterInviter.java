@@ -120,7 +120,7 @@ final class ClusterInviter {
         SealingStatus sealing = view.sealing()
                 .filter(status -> !status.undone())
                 .orElseThrow(() -> RequestFailed.notAccepted(
-                        "An invitation carries the agent's Kafka credentials, and this federation has no key to seal them for. Turn sealing on (docs/sealing.md), or join without --invite."
+                        "An invitation carries the agent's Kafka credentials, and this federation has no key to seal them for. Turn sealing on (docs/tasks/encrypt-secrets.md), or join without --invite."
                                 + " After a new installation, wait until `keys list` shows a key. Nothing was done."));
         try {
             return InvitationSealer.withSecurity(plain, token, security, sealing.publicKey());

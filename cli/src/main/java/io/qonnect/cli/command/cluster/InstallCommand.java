@@ -167,7 +167,7 @@ public final class InstallCommand extends BaseCommand {
         console()
                 .message(
                         "While " + name
-                                + " or Kafka is down, nothing is placed or fails over. Pods elsewhere run on; without Kafka, those with fencing: Strict stop. See \"Go on to a replicated Kafka\" in docs/installing.md.");
+                                + " or Kafka is down, nothing is placed or fails over. Pods elsewhere run on; without Kafka, those with fencing: Strict stop. See \"Go on to a replicated Kafka\" in docs/tasks/install.md.");
         console()
                 .message("Commands now go to the context \"" + contextName() + "\". To open the console: "
                         + commands.of("console"));

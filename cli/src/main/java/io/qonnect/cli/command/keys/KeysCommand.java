@@ -27,6 +27,6 @@ public final class KeysCommand extends BaseCommand {
 
     static RequestFailed notSealing() {
         return RequestFailed.notAccepted(
-                "The federation has announced no key: sealing is off, or Streams has not read its keys yet. See docs/sealing.md.");
+                "The federation has announced no key: sealing is off, or Streams has not read its keys yet. See docs/tasks/encrypt-secrets.md.");
     }
 }

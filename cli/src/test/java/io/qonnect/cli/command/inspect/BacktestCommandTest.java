@@ -45,7 +45,7 @@ class BacktestCommandTest {
     void printsWhatTheManualShows() throws IOException {
         assertThat(backtest(EXAMPLE + PRICES)).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("bestFixed");
-        assertThat(Files.readString(Path.of("../docs/backtest.md"))).contains(out.toString());
+        assertThat(Files.readString(Path.of("../docs/reference/savings.md"))).contains(out.toString());
     }
 
     @Test
@@ -53,7 +53,7 @@ class BacktestCommandTest {
         assertThat(backtest(EXAMPLE + PRICES + " --cores 100 --traffic 100kB/s"))
                 .isEqualTo(ExitCode.OK);
         String text = out.toString();
-        assertThat(Files.readString(Path.of("../docs/backtest.md")))
+        assertThat(Files.readString(Path.of("../docs/reference/savings.md")))
                 .contains(text.substring(text.indexOf("PER YEAR"), text.indexOf("\nZONE ")))
                 .contains(err.toString().replace("../", ""));
     }

@@ -67,6 +67,6 @@ public final class ConnectivityHints {
         return needed.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The driver " + driver.id() + " needs the definition of " + String.join(" and ", needed)
-                        + " in the cluster; see docs/drivers.md.");
+                        + " in the cluster; see docs/reference/networking.md#drivers.");
     }
 }

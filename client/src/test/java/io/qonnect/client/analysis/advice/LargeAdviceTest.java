@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Examines questions at 100 clusters and 1,000 different applications, and prints the times for docs/performance.md. {@code -Dqonnect.questions=2000} examines a whole round. */
+/** Examines questions at 100 clusters and 1,000 different applications, and prints the times for docs/reference/performance.md. {@code -Dqonnect.questions=2000} examines a whole round. */
 @Tag("slow")
 class LargeAdviceTest {
     private static final int CLUSTERS = 100;

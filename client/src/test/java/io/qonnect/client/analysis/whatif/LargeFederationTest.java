@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs what-if questions on 100 clusters with 1,000 different applications, and prints the times for
- * docs/performance.md.
+ * docs/reference/performance.md.
  */
 @Tag("slow")
 class LargeFederationTest {

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs dry runs on a till at 500 sites that calls a backend in two zones, and prints the times for docs/performance.md. */
+/** Runs dry runs on a till at 500 sites that calls a backend in two zones, and prints the times for docs/reference/performance.md. */
 @Tag("slow")
 class LargeFleetTest {
     private static final int SITES = 500;

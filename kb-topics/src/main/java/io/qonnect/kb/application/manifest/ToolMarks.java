@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The marks with which Helm, Argo CD and Flux are told to run an object as a hook, to skip it or to keep it. All of
- * QONNECT reads them from this one table, which docs/manifests.md shows.
+ * QONNECT reads them from this one table, which docs/reference/manifests.md shows.
  */
 public final class ToolMarks {
 

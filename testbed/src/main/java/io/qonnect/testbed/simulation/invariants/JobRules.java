@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks what docs/jobs.md promises of Jobs that no CronJob starts. A planned move waits for a running Job. A component
+ * Checks what docs/concepts/moves.md#jobs promises of Jobs that no CronJob starts. A planned move waits for a running Job. A component
  * with nothing but a completed Job never starts again, not even when its cluster is lost. Both promises end when a
  * version changes the Job, and begin when the lead has read the agent's report.
  */
