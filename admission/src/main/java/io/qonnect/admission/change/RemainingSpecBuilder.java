@@ -140,6 +140,8 @@ final class RemainingSpecBuilder {
                 .movedTo(component.movedTo())
                 .spread(component.spread())
                 .data(component.data())
+                .namespaceLabels(component.namespaceLabels())
+                .orderedHooks(component.orderedHooks())
                 .run(
                         manifests.stream()
                                         .anyMatch(object ->
