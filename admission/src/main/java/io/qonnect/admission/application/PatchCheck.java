@@ -22,6 +22,7 @@ final class PatchCheck {
     /** The annotations that QONNECT reads before it has chosen a cluster. */
     private static final Pattern READ_EARLIER = Pattern.compile(
             "([^/]*\\.)?(qonnect\\.io|helm\\.sh|argoproj\\.io|fluxcd\\.io|camel\\.apache\\.org|knative\\.dev|keda\\.sh)/.*|external-dns.*|"
+                    + "sidecar\\.istio\\.io/inject|"
                     + Pattern.quote(LocalName.STORAGE_ANNOTATION));
 
     private static final String IN_MANIFEST = "Write it in the manifest";
