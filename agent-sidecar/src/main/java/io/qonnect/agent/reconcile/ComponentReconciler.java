@@ -219,7 +219,11 @@ public final class ComponentReconciler {
             if (command.action() != Command.Action.Run) {
                 return remover.stop();
             }
-            Optional<String> unlabelled = namespaces.label(command);
+            boolean underRepair = command.paused()
+                    && details.due().isEmpty()
+                    && before != null
+                    && before.generation() == command.generation();
+            Optional<String> unlabelled = underRepair ? Optional.empty() : namespaces.label(command);
             if (unlabelled.isPresent()) {
                 return CommandOutcome.of(Phase.Blocked, editor.inventory(), "NamespaceNotAllowed", unlabelled.get());
             }
