@@ -5,11 +5,14 @@ import io.qonnect.kb.decision.ComponentSize;
 import io.qonnect.kb.decision.PendingComponent;
 import io.qonnect.kb.score.CandidateCluster;
 import io.qonnect.kb.score.ComponentScores;
+import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.kb.text.Phrases;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.EntryReachabilityCheck;
+import io.qonnect.planner.copies.facts.MeshPlacement;
 import io.qonnect.planner.copies.facts.SlotConnections;
+import io.qonnect.planner.needs.ComponentRequirementCheck;
 import io.qonnect.planner.selection.ClusterSelector;
 import io.qonnect.planner.selection.CurrentPlacement;
 import io.qonnect.planner.selection.FailedPlacementAttempts;
@@ -39,10 +42,9 @@ final class DataDestinationChooser {
         this.draft = draft;
         this.component = component;
         this.home = home;
-        ComponentScores all = Objects.requireNonNull(draft.input.usableSheet())
-                .component(component.name())
-                .orElseThrow();
-        this.scores = EntryReachabilityCheck.reachable(draft, component, all);
+        ScoreSheet sheet = Objects.requireNonNull(draft.input.usableSheet());
+        ComponentScores all = sheet.component(component.name()).orElseThrow();
+        this.scores = EntryReachabilityCheck.reachable(draft, component, MeshPlacement.usable(draft, sheet, home, all));
     }
 
     /**
@@ -132,7 +134,8 @@ final class DataDestinationChooser {
     String describeRefusals() {
         Map<String, String> all = new TreeMap<>(refusals);
         scores.rejections().stream()
-                .filter(rejection -> rejection.code().equals(PendingComponent.NO_NETWORK_PATH))
+                .filter(rejection -> rejection.code().equals(PendingComponent.NO_NETWORK_PATH)
+                        || rejection.code().equals(ComponentRequirementCheck.NO_OPERATOR))
                 .forEach(rejection -> all.put(rejection.cluster(), rejection.text()));
         return all.isEmpty()
                 ? ""
