@@ -5,8 +5,10 @@ import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.ObjectScope;
 import io.qonnect.kb.application.SharedObjectFinder;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionDraft;
+import io.qonnect.planner.needs.ComponentRequirementCheck;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +45,22 @@ final class AccessPolicyCheck {
                 .findFirst()
                 .map(id -> "the agent of " + cluster + " cannot keep " + id
                         + " for several components; upgrade that agent");
+    }
+
+    /** Names a shared access policy that a component needs and a cluster does not serve. An agent without Istio would start the pods without that policy. */
+    static Optional<String> unservedPolicy(DecisionDraft draft, ComponentSpec component, String cluster) {
+        ServedApi api = draft.input.facts().servedApi(cluster);
+        if (api == null) {
+            return Optional.empty();
+        }
+        return ComponentRequirementCheck.neededShared(draft.input.spec(), component, api).stream()
+                .filter(object -> ObjectScope.isAccessPolicy(ObjectIds.of(object))
+                        && !api.serves(
+                                object.path("apiVersion").asText(),
+                                object.path("kind").asText()))
+                .findFirst()
+                .map(policy -> cluster + " does not serve " + policy.path("kind").asText() + " of "
+                        + policy.path("apiVersion").asText());
     }
 
     private static boolean hasEarlierAgent(DecisionDraft draft, String cluster) {

@@ -67,6 +67,14 @@ public final class MeshPlacement {
                 : scores;
     }
 
+    /** Returns why a site could not protect the pods of a component. Sites are not chosen by scores, so {@link #usable} never sees them. */
+    public static Optional<ClusterRejection> obstacleAtSite(DecisionDraft draft, ComponentSpec component, String site) {
+        return AccessPolicyCheck.unservedPolicy(draft, component, site)
+                .map(why -> new ClusterRejection(site, ComponentRequirementCheck.NO_KIND, why))
+                .or(() -> AccessPolicyCheck.whyNotIn(draft, component.name(), site)
+                        .map(why -> new ClusterRejection(site, ComponentRequirementCheck.NO_OPERATOR, why)));
+    }
+
     private boolean isOpen(String cluster, @Nullable CopyDraft present) {
         return (present == null || !present.cluster.equals(cluster) || present.is(CopyState.Preparing))
                 && draft.input.facts().closed(cluster) == null

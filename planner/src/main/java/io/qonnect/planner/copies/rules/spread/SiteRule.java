@@ -9,6 +9,7 @@ import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.CallReadiness;
 import io.qonnect.planner.copies.facts.ClusterLabels;
+import io.qonnect.planner.copies.facts.MeshPlacement;
 import io.qonnect.planner.copies.facts.Sites;
 import io.qonnect.planner.copies.input.AwaitedChange;
 import io.qonnect.planner.copies.input.PlanningContext;
@@ -136,7 +137,8 @@ public final class SiteRule {
             return Optional.of(pending(site, RejectionCode.NOT_READY.text(), cluster + " has never sent a heartbeat"));
         }
         return draft.triggers.hasPassed(facts.siblingsAllowedFrom())
-                ? Optional.empty()
+                ? MeshPlacement.obstacleAtSite(draft, component, cluster)
+                        .map(obstacle -> pending(site, obstacle.code(), obstacle.text()))
                 : Optional.of(PendingComponent.spreadAwaited(site));
     }
 
