@@ -3,12 +3,15 @@ package io.qonnect.planner.copies.rules.jobs;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.Slot;
+import io.qonnect.kb.score.ClusterRejection;
 import io.qonnect.kb.score.ComponentScores;
 import io.qonnect.kb.score.RunForecast;
+import io.qonnect.kb.score.ScoreSheet;
 import io.qonnect.planner.copies.draft.CopyDraft;
 import io.qonnect.planner.copies.draft.DecisionCause;
 import io.qonnect.planner.copies.draft.DecisionDraft;
 import io.qonnect.planner.copies.facts.ComponentData;
+import io.qonnect.planner.copies.facts.MeshPlacement;
 import io.qonnect.planner.copies.facts.SharedClaims;
 import io.qonnect.planner.copies.facts.SlotConnections;
 import io.qonnect.planner.copies.input.ApplicationClusterAvailability;
@@ -22,7 +25,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -140,9 +145,11 @@ public final class JobStartRule {
         Map<String, List<Booking>> booked = Stream.concat(
                         input.facts().bookingsOfOthers(input.application()), ownBookings())
                 .collect(Collectors.groupingBy(Booking::cluster));
+        Set<String> unusable = clustersThatTheMeshRulesOut();
         return forecast.clusters().stream()
                 .map(RunForecast.Cluster::name)
                 .filter(cluster -> only.map(cluster::equals).orElse(true)
+                        && (only.isPresent() || !unusable.contains(cluster))
                         && clusters.closed(cluster) == null
                         && clusters.missingRequirement(cluster, component) == null
                         && SlotConnections.refusalOfCalls(draft, component, cluster)
@@ -153,6 +160,15 @@ public final class JobStartRule {
                                 clusters.free(cluster, component.name()),
                                 booked.getOrDefault(cluster, List.of()),
                                 clusters.pods(component))));
+    }
+
+    private Set<String> clustersThatTheMeshRulesOut() {
+        ScoreSheet sheet = Objects.requireNonNull(input.usableSheet());
+        ComponentScores scores = sheet.component(component.name()).orElseThrow();
+        return MeshPlacement.usable(draft, sheet, null, scores).rejections().stream()
+                .filter(rejection -> !scores.rejections().contains(rejection))
+                .map(ClusterRejection::cluster)
+                .collect(Collectors.toSet());
     }
 
     private Stream<Booking> ownBookings() {
