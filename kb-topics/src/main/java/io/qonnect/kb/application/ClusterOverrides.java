@@ -1,5 +1,9 @@
 package io.qonnect.kb.application;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.kb.record.Json;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +69,16 @@ public final class ClusterOverrides {
     /** Returns the overrides for a component's objects. Those of an entry are written in the component that it was split from. */
     public static List<ClusterOverride> of(ApplicationSpec spec, ComponentSpec component) {
         return spec.component(ownerOf(component)).orElse(component).overrides();
+    }
+
+    /** Returns what a hash of an object must cover: the object, with the overrides up to the last that patches it. An object without patches is returned as it is. */
+    public static JsonNode withPatches(List<ClusterOverride> overrides, JsonNode object) {
+        List<ClusterOverride> own = new ArrayList<>();
+        overrides.forEach(override -> own.add(override.limitedTo(List.of(object))));
+        while (!own.isEmpty() && own.get(own.size() - 1).patches().isEmpty()) {
+            own.remove(own.size() - 1);
+        }
+        return own.isEmpty() ? object : object.<ObjectNode>deepCopy().set("overrides", Json.mapper().valueToTree(own));
     }
 
     private static String ownerOf(ComponentSpec component) {

@@ -2,6 +2,7 @@ package io.qonnect.planner.copies.rules.hooks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.kb.application.ApplicationSpec;
+import io.qonnect.kb.application.ClusterOverrides;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.data.DataPermit;
 import io.qonnect.kb.record.Json;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Hashes the objects of a version. Splitting it, moving it, or giving it other goals or {@code data} keeps the hash, and so runs no hook. */
+/** Hashes the objects of a version and their patches. Splitting it, moving it, or giving it other goals or {@code data} keeps the hash, and so runs no hook. */
 final class ReleaseHasher {
     private static final int LENGTH = 10;
 
@@ -26,7 +27,8 @@ final class ReleaseHasher {
                 .collect(Collectors.toSet());
         List<JsonNode> objects = spec.components().stream()
                 .flatMap(component -> component.manifests().stream()
-                        .map(object -> component.data() == null ? object : DataPermit.removeFrom(object)))
+                        .map(object -> component.data() == null ? object : DataPermit.removeFrom(object))
+                        .map(object -> ClusterOverrides.withPatches(ClusterOverrides.of(spec, component), object)))
                 .filter(object -> !stores.contains(ObjectIds.of(object)))
                 .sorted(Comparator.comparing(ObjectIds::of))
                 .map(SecretSealer::withoutCiphertext)
