@@ -44,6 +44,7 @@ final class SimulatedAgent {
     private final Map<ComponentKey, Copy> lastCommands = new HashMap<>();
     private final Set<ComponentKey> preempted = new TreeSet<>();
     private final SimulatedNodes nodes;
+    private final SimulatedPods pods;
     private final boolean heard;
     private @Nullable Heartbeat heartbeat;
     private @Nullable ServedApi api;
@@ -67,6 +68,8 @@ final class SimulatedAgent {
                         .forEach(nodeReports::remove);
             }
         }
+        this.pods = pods;
+        copies.values().forEach(pods::onReport);
         nodes = new SimulatedNodes(
                 nodeReports.values().stream()
                         .flatMap(report -> Stream.ofNullable(report.node()))
@@ -260,12 +263,13 @@ final class SimulatedAgent {
                 && (last.reason() == null || last.hasNormalWaitReason());
     }
 
-    private static ComponentReport available(ComponentKey component, Copy copy, @Nullable ComponentReport last) {
+    private ComponentReport available(ComponentKey component, Copy copy, @Nullable ComponentReport last) {
         ComponentReport report = ComponentReport.builder(
                         component, copy.stamp(), copy.generation(), CopyCondition.Available)
                 .podsScheduled(true)
                 .readyReplicas(copy.replicas())
                 .wantedReplicas(copy.replicas())
+                .proxies(api != null && api.hasIstio() ? pods.proxiesOf(component) : Map.of())
                 // a dry run takes all hooks to succeed
                 .reason(copy.hooks() == null ? null : ComponentReport.HOOKS_DONE)
                 .build();

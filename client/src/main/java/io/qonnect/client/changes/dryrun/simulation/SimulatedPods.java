@@ -5,6 +5,7 @@ import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.cluster.Resources;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.ComponentKey;
+import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.copies.input.ComponentPods;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 final class SimulatedPods {
     private final Map<AppKey, Wish> wishes;
     private final Map<AppKey, ComponentPods> read = new HashMap<>();
+    private final Map<ComponentKey, Map<String, Boolean>> proxies = new HashMap<>();
 
     SimulatedPods(Map<AppKey, Wish> wishes) {
         this.wishes = wishes;
@@ -24,6 +26,18 @@ final class SimulatedPods {
         if (!wish.equals(wishes.get(wish.application()))) {
             read.put(wish.application(), ComponentPods.of(wish));
         }
+    }
+
+    /** Notes which workloads have Istio's proxy by the report of a real agent. */
+    void onReport(ComponentReport report) {
+        report.proxies()
+                .forEach((workload, has) -> proxies.computeIfAbsent(report.component(), none -> new HashMap<>())
+                        .merge(workload, has, Boolean::logicalOr));
+    }
+
+    /** Returns which workloads of a component get a proxy in a cluster with Istio: those that have one now. */
+    Map<String, Boolean> proxiesOf(ComponentKey component) {
+        return proxies.getOrDefault(component, Map.of());
     }
 
     /** Returns the pods of a copy that requests a total. */
