@@ -13,10 +13,14 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.manifest.HookStage;
+import io.qonnect.kb.command.Command;
+import io.qonnect.kb.decision.JobRun;
+import io.qonnect.kb.decision.PendingReason;
 import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
 import io.qonnect.kb.record.Json;
+import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
 import io.qonnect.kb.seal.SealException;
@@ -30,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests overrides together with other features. Only the cluster b declares {@code cloud=aws}. */
 class OverrideFeaturesTest {
     private static final String SHEET = "web a=0.9 b=0.5";
+    private static final String FIXED_RUN = "run: {finishBy: '1970-01-01T12:00:00Z', takes: 1h}, ";
 
     private final SpreadLead fleet = new SpreadLead();
     private final DocumentLead shop = fleet.shop;
@@ -64,6 +69,10 @@ class OverrideFeaturesTest {
                         fields + overrides(image("Deployment", "web", image)),
                         deployment("web"),
                         String.join(", ", others)));
+    }
+
+    private static ApplicationSpec batch(String fields, String image) {
+        return spec("", component("job", fields + overrides(image("Job", "job", image)), job("job")));
     }
 
     private List<String> images(String component, String cluster) {
@@ -200,6 +209,54 @@ class OverrideFeaturesTest {
         shop.lead.pass(shop.lead.blip().multipliedBy(2));
         assertThat(shop.command("web", "b").hooks()).isNull();
         assertThat(images("web", "b")).containsExactly("main");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", FIXED_RUN})
+    void aDrainWaitsForAPatchedJob(String run) {
+        shop.publish(batch(run, "aws"), "job b=0.9 a=0.1");
+        String manifest = shop.command("job", "b")
+                .objects()
+                .get(0)
+                .at("/metadata/annotations")
+                .path(Command.MANIFEST_HASH_ANNOTATION)
+                .asText();
+        shop.work.put("b", new BatchJobStatus(List.of(), List.of(new BatchJobStatus.Run("job", null, manifest, false))));
+        shop.reports("job", "b", report -> report);
+
+        fleet.drain("b");
+
+        assertThat(shop.states()).containsExactly("job@b:Serving");
+        assertThat(shop.pending("job")).contains(PendingReason.JOB_RUNS.code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", FIXED_RUN})
+    void aCompletedJobRunsAgainOnlyForAChangedPatch(String run) {
+        shop.publish(batch(run, "first"), "job b=0.9 a=0.1");
+        shop.lead.completes("job", "b");
+        fleet.drain("b");
+        shop.obey("job");
+        fleet.join("b", "cloud=aws");
+
+        shop.publish(batch(run, "first"), "job b=0.9 a=0.1");
+        assertThat(shop.states()).isEmpty();
+
+        shop.publish(batch(run, "second"), "job b=0.9 a=0.1");
+        assertThat(shop.states()).containsExactly("job@b:Preparing");
+        assertThat(images("job", "b")).containsExactly("second");
+    }
+
+    @Test
+    void aChangedPatchEndsARunAndWaitsForItsOwnHour() {
+        shop.publish(batch(FIXED_RUN, "first"), "job b=0.9");
+        shop.reports("job", "b", report -> report);
+
+        shop.publish(new Application(LeadFixture.APP, batch(FIXED_RUN, "second")).wish(2));
+        FeatureSteps.forecast(shop.lead);
+
+        assertThat(shop.states()).containsExactly("job@b:Retired");
+        assertThat(FeatureSteps.run(shop.lead).state()).isEqualTo(JobRun.State.Waiting);
     }
 
     @Test

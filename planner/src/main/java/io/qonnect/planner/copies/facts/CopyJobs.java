@@ -2,6 +2,8 @@ package io.qonnect.planner.copies.facts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.qonnect.kb.application.ClusterOverride;
+import io.qonnect.kb.application.ClusterOverrides;
 import io.qonnect.kb.application.ComponentSpec;
 import io.qonnect.kb.application.ObjectIds;
 import io.qonnect.kb.application.manifest.Hooks;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The Jobs and CronJobs of a copy. Reports on earlier commands count too, because Jobs outlast a command. */
@@ -108,12 +111,16 @@ public final class CopyJobs {
 
     /** Returns the hash of the Jobs that the newest wish gives the copy's component; null = there are none. */
     public static @Nullable String hashOfWantedJobs(DecisionDraft draft, CopyDraft copy) {
-        return hashOfJobs(manifests(draft, copy));
+        return draft.input
+                .spec()
+                .component(copy.component)
+                .map(CopyJobs::hashOfJobs)
+                .orElse(null);
     }
 
-    /** Returns the hash of the Jobs among manifests; null = there are none. */
-    public static @Nullable String hashOfJobs(List<JsonNode> manifests) {
-        List<JsonNode> jobs = jobs(manifests);
+    /** Returns the hash of a component's Jobs and their patches; null = there are no Jobs. */
+    public static @Nullable String hashOfJobs(ComponentSpec component) {
+        List<JsonNode> jobs = jobs(withPatches(component));
         return jobs.isEmpty()
                 ? null
                 : JsonHash.of(JsonNodeFactory.instance.arrayNode().addAll(jobs)).substring(0, HASH_LENGTH);
@@ -122,7 +129,13 @@ public final class CopyJobs {
     /** Returns the hash of all objects of a component, which sealing a value anew does not change. */
     public static String hashOfObjects(ComponentSpec component) {
         return JsonHash.of(SecretSealer.withoutCiphertext(
-                JsonNodeFactory.instance.arrayNode().addAll(component.manifests())));
+                JsonNodeFactory.instance.arrayNode().addAll(withPatches(component))));
+    }
+
+    private static List<JsonNode> withPatches(ComponentSpec component) {
+        return component.manifests().stream()
+                .map(object -> ClusterOverrides.withPatches(component.overrides(), object))
+                .toList();
     }
 
     /** Whether the newest wish changes objects of a component, and hooks before the upgrade keep the old ones in force. */
@@ -131,10 +144,17 @@ public final class CopyJobs {
                 && !hashOfObjects(draft.slots.spec(Slot.first(newest.name()))).equals(hashOfObjects(newest));
     }
 
-    /** Whether the newest wish lists the running Job with an unchanged manifest. */
+    /** Whether the newest wish lists the running Job with an unchanged manifest. Any override counts, because a Job keeps its patch when a label changes. */
     public static boolean isDesired(DecisionDraft draft, CopyDraft copy, Run run) {
+        List<ClusterOverride> overrides = draft.input
+                .spec()
+                .component(copy.component)
+                .map(ComponentSpec::overrides)
+                .orElse(List.of());
         return run.manifest() != null
                 && wantedJobs(draft, copy).stream()
+                        .flatMap(job -> Stream.concat(
+                                Stream.of(job), overrides.stream().map(override -> override.applyTo(job))))
                         .anyMatch(job -> JsonHash.of(job).equals(run.manifest()));
     }
 

@@ -30,7 +30,7 @@ public final class JobRunRule {
         slot = Slot.first(component.name());
         asked = new JobRun(
                 draft.input.wish().generation(),
-                Objects.requireNonNullElse(CopyJobs.hashOfJobs(component.manifests()), ""),
+                Objects.requireNonNullElse(CopyJobs.hashOfJobs(component), ""),
                 spec,
                 spec.deadline(draft.input.wallClock().truncatedTo(ChronoUnit.SECONDS)),
                 JobRun.State.Waiting,
