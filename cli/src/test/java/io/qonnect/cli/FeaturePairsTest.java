@@ -25,7 +25,12 @@ class FeaturePairsTest {
             "pause",
             "rollback",
             "restore",
-            "what-if");
+            "what-if",
+            "hooks",
+            "deadlines",
+            "mesh",
+            "overrides",
+            "priority");
     private static final Pattern ROW_WITH_TEST = Pattern.compile("(?m)^\\| ([a-z-]+, [a-z-]+) \\|.*`\\w+#\\w+` \\|$");
     private static final Pattern TEST = Pattern.compile("`(\\w+)#(\\w+)`");
 
