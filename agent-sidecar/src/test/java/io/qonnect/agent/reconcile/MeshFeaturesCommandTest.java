@@ -43,7 +43,11 @@ class MeshFeaturesCommandTest {
     }
 
     private String label() {
-        return api.namespace("shop").orElseThrow().at("/metadata/labels").path(LABEL).asText();
+        return api.namespace("shop")
+                .orElseThrow()
+                .at("/metadata/labels")
+                .path(LABEL)
+                .asText();
     }
 
     @Test

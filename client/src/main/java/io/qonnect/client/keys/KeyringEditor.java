@@ -32,7 +32,8 @@ public record KeyringEditor(KeyringStore store) {
                 throw RequestFailed.refused("The federation seals for the key "
                         + status.publicKey().id() + ", and " + store.name()
                         + " does not exist. A new key would open none of its values, so none was made. Bring the keys back with `"
-                        + SuggestedCommandFormatter.PROGRAM + " keys import`; if they are lost, see docs/reference/credentials.md#missing-keys.");
+                        + SuggestedCommandFormatter.PROGRAM
+                        + " keys import`; if they are lost, see docs/reference/credentials.md#missing-keys.");
             });
             return Keyring.generate();
         }));

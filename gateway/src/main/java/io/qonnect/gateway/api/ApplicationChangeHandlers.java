@@ -88,13 +88,15 @@ final class ApplicationChangeHandlers {
 
     /** Returns the public key and the settings of sealing. They belong to no namespace, and every user may know them. */
     ApiReply sealing() {
-        return ApiReply.json(model.read(state -> state.view().sealing())
-                // a problem of Streams is for operators, who get it as a finding
-                .map(status -> new SealingStatus(
-                        status.publicKey(), status.keyIds(), status.refusesClear(), status.undone(), null))
-                .orElseThrow(() -> new ApiError(
-                        404,
-                        "This federation does not seal Secrets. An operator can turn sealing on: docs/tasks/encrypt-secrets.md.")));
+        return ApiReply.json(
+                model.read(state -> state.view().sealing())
+                        // a problem of Streams is for operators, who get it as a finding
+                        .map(status -> new SealingStatus(
+                                status.publicKey(), status.keyIds(), status.refusesClear(), status.undone(), null))
+                        .orElseThrow(
+                                () -> new ApiError(
+                                        404,
+                                        "This federation does not seal Secrets. An operator can turn sealing on: docs/tasks/encrypt-secrets.md.")));
     }
 
     ApiReply setWeights(ApiRequest request) {

@@ -78,7 +78,9 @@ public final class ClusterOverrides {
         while (!own.isEmpty() && own.get(own.size() - 1).patches().isEmpty()) {
             own.remove(own.size() - 1);
         }
-        return own.isEmpty() ? object : object.<ObjectNode>deepCopy().set("overrides", Json.mapper().valueToTree(own));
+        return own.isEmpty()
+                ? object
+                : object.<ObjectNode>deepCopy().set("overrides", Json.mapper().valueToTree(own));
     }
 
     private static String ownerOf(ComponentSpec component) {

@@ -223,7 +223,9 @@ class DeadlineFeaturesTest {
         giveKeys("a");
         publish(sealed(spec("", component("report", RUN, job("report"), SECRET))));
 
-        assertThat(run().plan()).extracting(JobRun.Plan::cluster, JobRun.Plan::start).containsExactly("a", CLEAN);
+        assertThat(run().plan())
+                .extracting(JobRun.Plan::cluster, JobRun.Plan::start)
+                .containsExactly("a", CLEAN);
     }
 
     @Test

@@ -52,7 +52,8 @@ final class FeatureSteps {
                 List.of(
                         new RunForecast.Cluster("a", List.of(List.of(300.0, 100.0)), EstimatedConsumption.NONE),
                         new RunForecast.Cluster("b", List.of(List.of(400.0, 10.0)), EstimatedConsumption.NONE)));
-        List<ComponentScores> scores = new ArrayList<>(List.of(scores("job", "a", "b").withForecast(forecast)));
+        List<ComponentScores> scores =
+                new ArrayList<>(List.of(scores("job", "a", "b").withForecast(forecast)));
         Stream.of(others).forEach(other -> scores.add(scores(other, "a")));
         lead.give(new LeadInput.SheetRead(
                 TestRecords.sheet(LeadFixture.APP, lead.generation(), 100, RankingAlgorithm.Borda, false, scores)));

@@ -228,6 +228,7 @@ class HookFeaturesTest {
         shop.setPaused(true);
 
         assertThat(shop.lead.the("worker", "a").generation()).isEqualTo(1);
-        assertThat(List.of("web", "worker")).allMatch(name -> shop.command(name, "a").paused());
+        assertThat(List.of("web", "worker"))
+                .allMatch(name -> shop.command(name, "a").paused());
     }
 }

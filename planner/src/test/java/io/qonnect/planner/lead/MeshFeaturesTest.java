@@ -62,7 +62,11 @@ class MeshFeaturesTest {
     }
 
     private String modeIn(String cluster) {
-        return shop.command("web", cluster).shared().get(0).at("/spec/mtls/mode").asText();
+        return shop.command("web", cluster)
+                .shared()
+                .get(0)
+                .at("/spec/mtls/mode")
+                .asText();
     }
 
     private static List<String> shared(Command command) {
@@ -102,7 +106,9 @@ class MeshFeaturesTest {
     void aSiteWithoutIstioRunsPodsThatNeedOnlyATrafficRule() {
         serve("b", PLAIN);
 
-        shop.publish(guarded(LABELS, "spread: {clusters: All}", MeshFixture.object("ServiceEntry", "hosts: [x.org]")), SHEET);
+        shop.publish(
+                guarded(LABELS, "spread: {clusters: All}", MeshFixture.object("ServiceEntry", "hosts: [x.org]")),
+                SHEET);
         shop.lead.settle();
 
         assertThat(shop.states()).contains("web@b:Serving");
@@ -112,7 +118,9 @@ class MeshFeaturesTest {
     void aChangedPolicyComesInWavesAndGoesBackWithThem() {
         String top = LABELS + ", rollout: {waves: [1], soak: 20s}";
         String sites = "spread: {clusters: All}";
-        shop.publish(spec(top, component("web", sites, deployment("web"), STRICT.replace("STRICT", "PERMISSIVE"))), SHEET[0]);
+        shop.publish(
+                spec(top, component("web", sites, deployment("web"), STRICT.replace("STRICT", "PERMISSIVE"))),
+                SHEET[0]);
         shop.lead.settle();
 
         shop.publish(spec(top, component("web", sites, deployment("web"), STRICT)), SHEET[0]);

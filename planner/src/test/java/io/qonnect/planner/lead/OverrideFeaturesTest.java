@@ -8,17 +8,17 @@ import static io.qonnect.admission.fixture.Documents.spec;
 import static io.qonnect.admission.fixture.Documents.withMetadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.application.Wish;
 import io.qonnect.kb.application.manifest.HookStage;
 import io.qonnect.kb.command.Command;
+import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.decision.PendingReason;
-import io.qonnect.kb.data.Transfer;
 import io.qonnect.kb.problem.ErrorCodes;
 import io.qonnect.kb.problem.Problem;
+import io.qonnect.kb.problem.ReadResult;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.BatchJobStatus;
 import io.qonnect.kb.report.ComponentReport;
@@ -153,15 +153,16 @@ class OverrideFeaturesTest {
     @Test
     void aSealedSecretTakesAnAnnotationButNoValue() throws SealException {
         FeatureSteps.Sealing sealing = new FeatureSteps.Sealing(shop.lead, "b");
-        ApplicationSpec clear =
-                spec("", component("web", overrides(annotation("Secret", "db")), deployment("web"), FeatureSteps.SECRET));
+        ApplicationSpec clear = spec(
+                "", component("web", overrides(annotation("Secret", "db")), deployment("web"), FeatureSteps.SECRET));
         Wish wish = new Application(LeadFixture.APP, sealing.seal(clear)).wish(1);
         shop.publish(wish);
         shop.lead.sheet(SHEET);
 
         assertThat(sealing.opened(wish, "web").objects().toString()).contains("on-aws", "marked");
         String value = overrides("{kind: Secret, metadata: {name: db}, stringData: {password: clear}}");
-        assertThat(codes(read("", component("web", value, FeatureSteps.SECRET)))).containsExactly(ErrorCodes.VALUE);
+        assertThat(codes(read("", component("web", value, FeatureSteps.SECRET))))
+                .containsExactly(ErrorCodes.VALUE);
     }
 
     @Test
@@ -221,7 +222,8 @@ class OverrideFeaturesTest {
                 .at("/metadata/annotations")
                 .path(Command.MANIFEST_HASH_ANNOTATION)
                 .asText();
-        shop.work.put("b", new BatchJobStatus(List.of(), List.of(new BatchJobStatus.Run("job", null, manifest, false))));
+        shop.work.put(
+                "b", new BatchJobStatus(List.of(), List.of(new BatchJobStatus.Run("job", null, manifest, false))));
         shop.reports("job", "b", report -> report);
 
         fleet.drain("b");

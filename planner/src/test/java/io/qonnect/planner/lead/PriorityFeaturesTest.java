@@ -14,8 +14,8 @@ import io.qonnect.kb.application.Application;
 import io.qonnect.kb.application.ApplicationSpec;
 import io.qonnect.kb.cluster.DataSupport;
 import io.qonnect.kb.cluster.ServedApi;
-import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.data.Transfer;
+import io.qonnect.kb.decision.JobRun;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.kb.report.CopyCondition;
@@ -97,7 +97,9 @@ class PriorityFeaturesTest {
         shop.obey("web");
         shop.lead.pass(shop.lead.steadyFor());
 
-        assertThat(shop.lead.decision().choices()).hasSize(2).allMatch(choice -> choice.cluster().equals("b"));
+        assertThat(shop.lead.decision().choices())
+                .hasSize(2)
+                .allMatch(choice -> choice.cluster().equals("b"));
     }
 
     @ParameterizedTest

@@ -172,9 +172,9 @@ public final class SealCommand extends BaseCommand {
                     .sealing()
                     .filter(status -> !status.undone())
                     .map(SealingStatus::publicKey)
-                    .orElseThrow(() ->
-                            RequestFailed.notAccepted("The federation does not seal Secrets, or this user may not read "
-                                    + Topics.KEYS + ". Give --public-key, or turn sealing on: docs/tasks/encrypt-secrets.md."));
+                    .orElseThrow(() -> RequestFailed.notAccepted(
+                            "The federation does not seal Secrets, or this user may not read " + Topics.KEYS
+                                    + ". Give --public-key, or turn sealing on: docs/tasks/encrypt-secrets.md."));
         }
         try {
             return PublicSealingKey.parse(contentOrText(publicKey).strip());

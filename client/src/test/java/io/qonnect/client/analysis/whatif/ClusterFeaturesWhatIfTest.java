@@ -38,15 +38,18 @@ class ClusterFeaturesWhatIfTest {
         Map<String, ClusterRecords> clusters = new TreeMap<>();
         before.clusters().forEach((name, records) -> {
             List<ClusterRecords.TimestampedReport> reports = new ArrayList<>(records.reports());
-            Heartbeat heartbeat =
-                    Heartbeat.builder(1000).takesLinks(true).takesMeshLinks(true).build();
+            Heartbeat heartbeat = Heartbeat.builder(1000)
+                    .takesLinks(true)
+                    .takesMeshLinks(true)
+                    .build();
             List<Report> added = new ArrayList<>(List.of(Report.of(
                     "a",
                     100,
                     heartbeat,
                     name.equals("middle") ? TestRecords.servedApi("v1.34.3", Map.of()) : MeshFixture.istio())));
             records.report(SHOP.component("web"))
-                    .ifPresent(copy -> added.add(Report.of("a", 101, copy.withProxies(Map.of("Deployment/web", true)))));
+                    .ifPresent(
+                            copy -> added.add(Report.of("a", 101, copy.withProxies(Map.of("Deployment/web", true)))));
             added.forEach(report -> reports.add(new ClusterRecords.TimestampedReport(report, SettledFederation.NOW)));
             clusters.put(name, new ClusterRecords(name, records.registration(), records.profile(), reports, Set.of()));
         });

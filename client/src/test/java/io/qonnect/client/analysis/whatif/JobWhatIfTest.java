@@ -37,9 +37,8 @@ class JobWhatIfTest {
                     BY_COST, component("report", "run: {finishBy: 8h, takes: 1h}", job("report")))
             .publishedAt(NOW);
 
-    private final SettledFederation federation = new SettledFederation()
-            .cluster("north", 10, "price=1 EUR/h")
-            .cluster("south", 10, "price=2 EUR/h");
+    private final SettledFederation federation =
+            new SettledFederation().cluster("north", 10, "price=1 EUR/h").cluster("south", 10, "price=2 EUR/h");
 
     private static ApplicationSpec withHook(String fields, String image) {
         return spec(
@@ -94,8 +93,7 @@ class JobWhatIfTest {
     void theDryRunOfAnUpgradeShowsThePlacesAfterItsHooks() {
         federation.publish(SHOP, withHook("", "first")).settle();
 
-        assertThat(places(
-                        federation.state(), withHook("placement: {clusterAffinity: {exclude: [north]}}", "second")))
+        assertThat(places(federation.state(), withHook("placement: {clusterAffinity: {exclude: [north]}}", "second")))
                 .extracting(DryRunResult.Place::then)
                 .containsExactly("south", "south");
     }

@@ -59,8 +59,9 @@ final class AccessPolicyCheck {
                                 object.path("apiVersion").asText(),
                                 object.path("kind").asText()))
                 .findFirst()
-                .map(policy -> cluster + " does not serve " + policy.path("kind").asText() + " of "
-                        + policy.path("apiVersion").asText());
+                .map(policy ->
+                        cluster + " does not serve " + policy.path("kind").asText() + " of "
+                                + policy.path("apiVersion").asText());
     }
 
     private static boolean hasEarlierAgent(DecisionDraft draft, String cluster) {

@@ -33,9 +33,7 @@ public final class CompletedJobRule {
             if (choice == null || !component.hookJobs().isEmpty()) {
                 continue;
             }
-            if (choice.done() != null
-                    && !mayAwaitHooks(draft)
-                    && !choice.done().equals(manifests(draft, component))) {
+            if (choice.done() != null && !mayAwaitHooks(draft) && !choice.done().equals(manifests(draft, component))) {
                 // within one version, the manifests differ only if their Secrets were sealed or opened
                 boolean restated = !draft.input.newGeneration() && !hooksHaveReleased(draft);
                 draft.setChoice(choice.withDone(restated ? manifests(draft, component) : null));
