@@ -106,7 +106,7 @@ class ServerDryRunTest {
                 Service old of details would be deleted.
                 """);
         assertThat(PublishWarnings.ofChange(Bookinfo.KEY, renamed, Map.of(Bookinfo.KEY, wish)))
-                .containsExactly(WarningCode.CLAIMS_DELETED.of("claim", "data"));
+                .containsExactly(WarningCode.CLAIMS_DELETED.of("PVC", "data"));
     }
 
     @Test

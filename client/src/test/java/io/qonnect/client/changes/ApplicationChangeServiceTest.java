@@ -209,7 +209,7 @@ class ApplicationChangeServiceTest {
                                 .check(ChangeRequest.publishing(
                                         read("new", "adopt: true,", component(set.replace("disk", "other"))),
                                         ChangeHeaders.NONE))))
-                .contains(WarningCode.CLAIMS_DELETED.of("claim", "disk-web-*"));
+                .contains(WarningCode.CLAIMS_DELETED.of("PVC", "disk-web-*"));
     }
 
     @Test
