@@ -2373,7 +2373,7 @@ components:
         change: {$ref: "#/components/schemas/Namespaces", description: the namespaces in which the user may publish and delete applications that the user sees}
         operate: {type: boolean, description: "whether the user may cordon, drain and change clusters"}
     RollbackRequest:
-      description: "The version to go back to; absent = the one before the version in force."
+      description: "The version to go back to; absent = the newest earlier one whose roll-out is not known to have failed."
       type: object
       properties:
         generation: {type: integer}

@@ -1,6 +1,7 @@
 package io.qonnect.cli.page;
 
 import io.qonnect.cli.render.Table;
+import io.qonnect.client.store.versions.FailedVersions;
 import io.qonnect.client.store.versions.HistoryEntry;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -11,7 +12,7 @@ import java.util.Objects;
 public final class VersionHistoryFormatter {
     private VersionHistoryFormatter() {}
 
-    public static String text(List<HistoryEntry> entries) {
+    public static String text(List<HistoryEntry> entries, FailedVersions failed) {
         Table table = new Table(List.of("GENERATION", "PUBLISHED", "AUTHOR", "STATUS", "CHANGE"));
         for (HistoryEntry entry : entries) {
             Instant at = entry.at();
@@ -19,7 +20,7 @@ public final class VersionHistoryFormatter {
                     Long.toString(entry.generation()),
                     at == null ? "-" : at.truncatedTo(ChronoUnit.SECONDS).toString(),
                     Objects.requireNonNullElse(entry.author(), "-"),
-                    entry.inForce() ? "in force" : "superseded",
+                    (entry.inForce() ? "in force" : "superseded") + (failed.hasFailed(entry.generation()) ? ", failed" : ""),
                     Objects.requireNonNullElse(entry.change(), "-")));
         }
         return table.text();

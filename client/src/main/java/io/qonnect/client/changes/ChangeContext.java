@@ -93,6 +93,13 @@ public final class ChangeContext {
         return viewIfAllowed(PLACEMENTS).or(this::applicationsIfAllowed).orElseGet(FederationView::new);
     }
 
+    /** Returns the decisions and the events, which tell how roll-outs ended, as far as the user may read. */
+    public FederationView rollouts() {
+        return viewIfAllowed(ViewTopic.Decisions, ViewTopic.Events)
+                .or(() -> viewIfAllowed(ViewTopic.Decisions))
+                .orElseGet(FederationView::new);
+    }
+
     /** Returns the view for a dry run. Call this before {@link #placements}, which reads no history. */
     public FederationView viewForDryRun() {
         return views.computeIfAbsent(Set.of(PLACEMENTS), any -> Optional.of(access.viewForDryRun()))

@@ -163,6 +163,16 @@ public enum WarningCode {
             RunbookEntry.CLUSTER_REVOKED,
             "The agent of <cluster> can use Kafka until you take its permissions away.",
             "If Kafka checks none, block <cluster> at the firewall: it can read and write every topic. With allow.everyone.if.no.acl.found=true, block it too: it can still use whatever has no permission."),
+    FAILED_VERSION_SKIPPED(
+            Form.NOTE,
+            RunbookEntry.ROLLOUT_STALLED,
+            "Generation <generation> is skipped, because <cause>.",
+            "To go back to it anyway, name that generation."),
+    FAILED_VERSION_NAMED(
+            Form.WARNING,
+            RunbookEntry.ROLLOUT_STALLED,
+            "generation <generation> may not work, because <cause>.",
+            "Without a generation, a rollback skips such versions."),
     VERSION_IN_FORCE(
             Form.NOTE,
             RunbookEntry.NO_EFFECT,

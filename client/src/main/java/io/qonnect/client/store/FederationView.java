@@ -68,6 +68,7 @@ public final class FederationView {
     private LeadTermCollector terms = new LeadTermCollector();
     private MoveCollector moves = new MoveCollector();
     private LastHomeIndex lastHomes = new LastHomeIndex();
+    private RolloutResultIndex rolloutResults = new RolloutResultIndex();
     private final Map<DecisionLogReducer.Verdict, Long> verdicts = new EnumMap<>(DecisionLogReducer.Verdict.class);
     private final SentSecretIndex sentSecrets = new SentSecretIndex();
     /** The newest decision that each cluster refers to. The empty name stands for the topic {@code placements}. */
@@ -173,6 +174,7 @@ public final class FederationView {
             terms = source.terms.copy();
             moves = source.moves.copy(reader);
             lastHomes = source.lastHomes.copy(reader);
+            rolloutResults = source.rolloutResults.copy(reader);
             MapCopier.replace(verdicts, source.verdicts);
         }
         if (Stream.concat(source.reports.clusters(), reports.clusters())
@@ -360,6 +362,7 @@ public final class FederationView {
             terms.accept(decision.orElseThrow());
             moves.accept(decision.orElseThrow());
             lastHomes.accept(decision.orElseThrow());
+            rolloutResults.accept(decision.orElseThrow());
             silences.acceptDecision(decision.orElseThrow());
         }
     }
@@ -442,6 +445,11 @@ public final class FederationView {
 
     public LastHomeIndex lastHomes() {
         return lastHomes;
+    }
+
+    /** Returns how the roll-outs of an application ended, by generation, as far as decisions and events still tell. */
+    public Map<Long, RolloutResultIndex.Result> rolloutResults(AppKey application) {
+        return rolloutResults.of(application, events.all());
     }
 
     public List<Event> events() {

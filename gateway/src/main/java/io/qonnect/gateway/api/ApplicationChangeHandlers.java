@@ -114,6 +114,7 @@ final class ApplicationChangeHandlers {
                 Rollback.of(
                         context.versions(key),
                         context.applications(),
+                        context.rollouts(),
                         key,
                         body.generation(),
                         Boolean.TRUE.equals(body.now())));

@@ -70,7 +70,9 @@ class OperationDoorsTest {
         /** The cluster fog-cost was revoked and removed. */
         REMOVED,
         MASS_FAILURE,
-        FAILED_ROLLOUT
+        FAILED_ROLLOUT,
+        /** The shop has the generations 0, 1 and a newer one. An event tells that 1 was rolled back. */
+        FAILED_BEFORE
     }
 
     @AfterAll
@@ -202,6 +204,23 @@ class OperationDoorsTest {
         switch (situation) {
             case CLAIM -> {
                 gateway.add(Topics.VERSIONS, "hello/shop/0", wish(DOCUMENT.replace("energy", "water.usage")));
+                gateway.accept(WITH_CLAIM);
+            }
+            case FAILED_BEFORE -> {
+                gateway.add(Topics.VERSIONS, "hello/shop/8", wish(DOCUMENT).withGeneration(0));
+                gateway.add(Topics.VERSIONS, "hello/shop/9", wish(DOCUMENT.replace("energy", "cost")));
+                gateway.add(
+                        Topics.EVENTS,
+                        "hello/shop",
+                        Event.of(
+                                gateway.now(),
+                                Event.Severity.Warning,
+                                EventReasons.ROLLED_BACK,
+                                "lead-1",
+                                "hello/shop",
+                                null,
+                                null,
+                                "generation 1 of web failed in wave 1 of 2, and is rolled back to generation 0"));
                 gateway.accept(WITH_CLAIM);
             }
             case OWNED -> {

@@ -7,6 +7,7 @@ import io.qonnect.cli.command.options.NamespaceOption;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.page.VersionHistoryFormatter;
 import io.qonnect.client.changes.input.StoredSpecReader;
+import io.qonnect.client.store.versions.FailedVersions;
 import io.qonnect.client.store.versions.HistoryEntry;
 import io.qonnect.client.store.versions.SecretValueMasker;
 import io.qonnect.client.store.versions.VersionHistory;
@@ -73,7 +74,10 @@ public class HistoryCommand extends BaseCommand {
         }
         List<HistoryEntry> entries = HistoryEntry.of(versions);
         switch (output) {
-            case text -> console().raw(VersionHistoryFormatter.text(entries));
+            case text -> {
+                FailedVersions failed = new FailedVersions(versions, connection.change().rollouts(), key);
+                console().raw(VersionHistoryFormatter.text(entries, failed));
+            }
             case json -> console().raw(DisplayFormatter.json(entries));
             case yaml -> console().raw(DisplayFormatter.yaml(entries));
         }

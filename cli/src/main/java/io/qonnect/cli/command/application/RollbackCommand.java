@@ -43,7 +43,7 @@ public class RollbackCommand extends BaseCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "GENERATION",
-            description = "One of those that history lists. Default: the one before that in force.")
+            description = "One of those that history lists. Default: the newest earlier one whose roll-out has not failed.")
     @Nullable
     Long generation;
 
@@ -66,7 +66,7 @@ public class RollbackCommand extends BaseCommand {
         AppKey key = named.key();
         ChangeContext context = options.change(connection);
         FederationView view = context.applications();
-        Rollback rollback = Rollback.of(named.collector(), view, key, generation, now);
+        Rollback rollback = Rollback.of(named.collector(), view, context.rollouts(), key, generation, now);
         long to = rollback.to().generation();
         if (options.isDryRun()) {
             if (options.output == PublishCommand.Output.text) {

@@ -31,6 +31,11 @@ public interface ApplicationOperation extends Operation<CheckedChange> {
         return List.of();
     }
 
+    /** Returns the warnings about the version that the operation has chosen. A preview has these too. */
+    default List<Warning> warningsOfChoice() {
+        return List.of();
+    }
+
     /** Returns the progress of the operation, given that of its version. */
     default OperationProgress progress(FederationView view, OperationProgress ofVersion) {
         return ofVersion;
@@ -52,6 +57,7 @@ public interface ApplicationOperation extends Operation<CheckedChange> {
         ApplicationChange change = ChangeRefusal.require(service.keepGeneratedValues(change(context), warnings::add));
         AdmissionResult admitted = ChangeRefusal.require(service.check(change.request()));
         warnings.addAll(0, warnings(context, admitted));
+        warnings.addAll(0, warningsOfChoice());
         warnings.addAll(service.warnings(admitted));
         ApplicationChange sealed = ChangeRefusal.require(service.seal(change));
         return new Plan<>(new CheckedChange(sealed, admitted, context.access().now()), warnings);
@@ -61,7 +67,7 @@ public interface ApplicationOperation extends Operation<CheckedChange> {
     default Plan<CheckedChange> predict(ChangeContext context) {
         context.access().require(previewRight());
         ApplicationChangeService service = new ApplicationChangeService(context);
-        List<Warning> warnings = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>(warningsOfChoice());
         ApplicationChange change = ChangeRefusal.require(service.keepGeneratedValues(change(context), warnings::add));
         AdmissionResult admitted = service.checkAsOwner(change.request());
         if (!admitted.isRefused()) {

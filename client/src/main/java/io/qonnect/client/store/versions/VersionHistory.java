@@ -42,11 +42,14 @@ public final class VersionHistory {
         return all.get(0);
     }
 
+    /** Returns the versions before the current one, newest first, skipping deletions. */
+    public List<ApplicationVersionMetadata> earlier() {
+        return all.stream().skip(1).filter(version -> !version.deleted()).toList();
+    }
+
     /** Returns the newest version before the current one, skipping deletions. */
     public ApplicationVersionMetadata previous() {
-        return all.stream()
-                .skip(1)
-                .filter(version -> !version.deleted())
+        return earlier().stream()
                 .findFirst()
                 .orElseThrow(() -> RequestFailed.notAccepted("No version of " + DisplayFormatter.app(application)
                         + " before generation " + current().generation() + " is kept."));

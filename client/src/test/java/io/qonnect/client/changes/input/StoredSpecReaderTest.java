@@ -81,9 +81,9 @@ class StoredSpecReaderTest {
         store(Topics.VERSIONS, 2, spec -> spec.put("standby", 1));
         store(Topics.APPLICATIONS, 3, spec -> spec.put("standby", 2));
 
-        assertThatThrownBy(() -> Rollback.of(versions, view, SHOP, null, false))
+        assertThatThrownBy(() -> Rollback.of(versions, view, view, SHOP, null, false))
                 .hasMessageContaining("Generation 2 of shop");
-        assertThat(Rollback.of(versions, view, SHOP, 1L, false).content().hasSpread())
+        assertThat(Rollback.of(versions, view, view, SHOP, 1L, false).content().hasSpread())
                 .isTrue();
         assertThat(HistoryEntry.of(VersionHistory.of(versions, SHOP))).hasSize(3);
     }

@@ -57,7 +57,7 @@ class ApplicationVersionCollectorTest {
         assertThat(fold.of(Shop.KEY))
                 .extracting(ApplicationVersionMetadata::generation)
                 .containsExactly(9L);
-        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), Shop.KEY, null, false))
+        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), new FederationView(), Shop.KEY, null, false))
                 .hasMessage("No version of shop before generation 9 is kept.");
     }
 
@@ -100,16 +100,16 @@ class ApplicationVersionCollectorTest {
     @Test
     void rollsBackPastADeletionToTheSameWishWithItsSecrets() {
         accept(wish(1, "a"), wish(3, "b"), SpecBuilder.deleted(Shop.KEY, 4), wish(8, "c"));
-        Rollback rollback = Rollback.of(fold, new FederationView(), Shop.KEY, null, false);
+        Rollback rollback = Rollback.of(fold, new FederationView(), new FederationView(), Shop.KEY, null, false);
         assertThat(rollback.expected()).isEqualTo(ExpectedGeneration.of(8));
         assertThat(ApplicationReader.read(Json.bytes(ApplicationExporter.document(Shop.KEY, rollback.content())))
                         .orElseThrow()
                         .wish(9)
                         .hash())
                 .isEqualTo(wish(3, "b").hash());
-        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), Shop.KEY, 4L, false))
+        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), new FederationView(), Shop.KEY, 4L, false))
                 .hasMessageContaining("is the deletion of shop");
-        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), Shop.KEY, 2L, false))
+        assertThatThrownBy(() -> Rollback.of(fold, new FederationView(), new FederationView(), Shop.KEY, 2L, false))
                 .hasMessageEndingWith("Those kept: 8, 4, 3, 1.");
     }
 

@@ -6,6 +6,7 @@ import io.qonnect.kb.decision.Rollout;
 import io.qonnect.kb.event.Event;
 import io.qonnect.kb.event.Event.Severity;
 import io.qonnect.kb.event.EventReasons;
+import io.qonnect.kb.event.RolloutEventMessage;
 import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.ComponentReport;
 import io.qonnect.planner.status.RolloutCount;
@@ -33,7 +34,7 @@ final class RolloutEventFactory {
                         && before.wave() == now.wave())) {
             return Optional.empty();
         }
-        String version = "generation " + now.generation() + " of " + String.join(", ", now.components());
+        String version = RolloutEventMessage.head(now.generation(), now.components());
         String wave = "wave " + now.wave() + " of " + now.waves();
         String why = now.message() == null ? "" : ": " + now.message();
         RolloutCount count = RolloutCount.of(next, now, reports);
