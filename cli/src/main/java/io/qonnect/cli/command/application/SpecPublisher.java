@@ -68,7 +68,7 @@ record SpecPublisher(
         if (end.outcome() == OperationProgress.Outcome.LeftAlone) {
             console.message(
                     "Accepted, but not tried again automatically: correct it and publish it again, or resume it.");
-            console.suggestNext("resume " + DisplayFormatter.app(key));
+            console.suggestNext("describe app " + DisplayFormatter.app(key) + "        # shows the cause");
         } else {
             console.suggestNext("explain " + DisplayFormatter.app(key));
         }
