@@ -72,6 +72,8 @@ class OperationDoorsTest {
         TENANT,
         /** The cluster fog-cost was revoked and removed. */
         REMOVED,
+        /** The cluster fog-new has no copies. */
+        EMPTY_CLUSTER,
         MASS_FAILURE,
         FAILED_ROLLOUT,
         /** The shop has the generations 0, 1 and a newer one. An event tells that 1 was rolled back. */
@@ -283,6 +285,7 @@ class OperationDoorsTest {
                                 "hub/prod",
                                 "quota",
                                 Map.of("components", 1)));
+            case EMPTY_CLUSTER -> gateway.add(Topics.CLUSTERS, "fog-new", Map.of("name", "fog-new", "tier", "fog"));
             case REMOVED ->
                 gateway.add(
                         Topics.CLUSTERS,

@@ -226,7 +226,8 @@ class KafkaOrGatewayIT {
                 .endsWith("cloud-energy is empty: no copy is left there\n");
         awaitServing(way, app.name(), "cloud-cost");
         assertThat(run(way, "cordon cloud-energy").is(ExitCode.OK).out())
-                .startsWith("cloud-energy is cordoned: qonnect.clusters.v1 partition 0 offset ");
+                .startsWith("cloud-energy is cordoned: ")
+                .contains(": qonnect.clusters.v1 partition 0 offset ");
         run(way, "uncordon cloud-energy").is(ExitCode.OK);
         run(way, "set cluster cloud-energy label.way=" + way).is(ExitCode.OK);
         await().atMost(Fleet.PATIENCE)

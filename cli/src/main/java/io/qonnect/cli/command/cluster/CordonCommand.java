@@ -24,7 +24,7 @@ public final class CordonCommand extends BaseCommand {
     @Override
     public Integer call() {
         var at = connection.run(new CordonCluster(name));
-        console().data(name + " is cordoned: " + at);
+        console().data(name + " is cordoned: it keeps what runs there, and gets nothing new. Recorded: " + at);
         console().suggestNext("drain " + name + " --wait        # moves away what runs there");
         return ExitCode.OK;
     }

@@ -50,13 +50,16 @@ public final class DrainCommand extends BaseCommand {
     public Integer call() {
         WaitLimit limit = waiting.limit(view -> VisibleDrainProgress.awaitsData(view, name));
         var at = connection.run(new DrainCluster(name, force));
-        console().data(name + " drains: " + at);
+        console().data(name + " drains, and gets nothing new until you uncordon it. Recorded: " + at);
         OperationProgress end = waiting.waits()
                 ? ProgressWaiter.until(connection, console(), limit, List.of(), this::drainProgress)
                 : drainProgress(connection.view(ViewTopic.Decisions, ViewTopic.Profiles, ViewTopic.Reports));
         end.sentences().forEach(console()::data);
         switch (end.outcome()) {
-            case Done -> console().suggestNext("remove " + name);
+            case Done -> {
+                console().suggestNext("uncordon " + name + "        # after maintenance");
+                console().suggestNext("remove " + name + "        # if it leaves for good");
+            }
             case Waiting -> console().suggestNext("drain " + name + " --wait        # says how far it is");
             case OpenOnLostCluster -> printNotReadyAdvice();
             case DataLeft -> printDataLeftAdvice();

@@ -7,6 +7,7 @@ import io.qonnect.cli.console.ExitCode;
 import io.qonnect.client.changes.operation.SetCluster;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -50,7 +51,11 @@ public final class SetClusterCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        console().data(name + " declared: " + connection.run(new SetCluster(name, changes)));
+        var at = connection.run(new SetCluster(name, changes));
+        String declared = changes.entrySet().stream()
+                .map(change -> change.getKey() + (change.getValue().isBlank() ? " is taken back" : " is " + change.getValue()))
+                .collect(Collectors.joining(", "));
+        console().data(name + " declared: " + declared + ". Recorded: " + at);
         console().suggestNext("get clusters " + name + " -o wide");
         return ExitCode.OK;
     }

@@ -27,7 +27,7 @@ public final class UncordonCommand extends BaseCommand {
     @Override
     public Integer call() {
         var at = connection.run(new UncordonCluster(name));
-        console().data(name + " is open: " + at);
+        console().data(name + " is open: components may be placed there again. Recorded: " + at);
         console().suggestNext("get clusters " + name);
         return ExitCode.OK;
     }
