@@ -51,8 +51,11 @@ final class HealthFormatter {
                 + (activity == Activity.None ? "" : " (" + activity + ")");
     }
 
-    /** Returns whether a cluster works, whatever an operator has ordered for it: Up, Down, Silent or Lost. */
+    /** Returns whether a cluster works, whatever an operator has ordered for it: Up, Down, Silent, Lost or Unknown. */
     static String cell(ClusterStatus cluster) {
+        if (cluster.state() == ClusterStatus.State.Revoked) {
+            return "Unknown"; // the reports of a revoked cluster are ignored
+        }
         if (cluster.label().equals(ClusterStatus.LOST) || cluster.label().equals(ClusterStatus.State.Silent.name())) {
             return cluster.label();
         }

@@ -7,11 +7,13 @@ import io.qonnect.client.store.FederationView;
 import io.qonnect.client.store.TopicRecord;
 import io.qonnect.kb.cluster.Capacity;
 import io.qonnect.kb.cluster.ClusterProfile;
+import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Tier;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.report.Heartbeat;
 import io.qonnect.kb.report.Report;
 import io.qonnect.kb.topic.Topics;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -75,5 +77,12 @@ class ClusterStatusTest {
                 .incarnation("i")
                 .sequence(1)
                 .build();
+    }
+
+    @Test
+    void healthOfRevokedClusterIsUnknown() {
+        ClusterRegistration revoked = ClusterRegistration.open("fog-1", Tier.fog, null, null, Map.of(), Map.of()).asRevoked();
+        view.accept(TopicRecord.withoutHeaders(Topics.CLUSTERS, 0, 0, 0, "fog-1", Json.bytes(revoked)));
+        assertThat(HealthFormatter.cell(ClusterStatus.all(view).get(0))).isEqualTo("Unknown");
     }
 }
