@@ -7,6 +7,7 @@ import io.qonnect.client.status.ClusterStatus;
 import io.qonnect.client.status.SentSecretList;
 import io.qonnect.client.status.component.LedFleet;
 import io.qonnect.client.status.progress.ClusterDrainStatus;
+import io.qonnect.client.status.progress.OperationProgress;
 import io.qonnect.kb.application.Spread;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.disclosure.SentSecret;
@@ -67,5 +68,14 @@ class RevokedClusterViewTest {
 
         assertThat(list.secrets()).containsExactly(new SentSecretList.Entry(AppKey.parse("gone"), "Secret/a", false));
         assertThat(list.fromStart()).isTrue();
+    }
+
+    @Test
+    void saysWhatEndsTheRemovalOfItsCopies() {
+        fleet.settle();
+
+        assertThat(fleet.application().troubles()).singleElement().asString().contains("remove shop-1 --forget");
+        assertThat(OperationProgress.blockedRemovals(fleet.view(), LedFleet.APP))
+                .anyMatch(sentence -> sentence.contains("remove shop-1 --forget"));
     }
 }

@@ -198,6 +198,11 @@ public record ComponentStatus(
             return TERMINATING.equals(code);
         }
 
+        /** Whether the copy is to be removed from a revoked cluster. No other copy has a message without a report. */
+        boolean awaitsForget() {
+            return state == CopyState.Retired && seen == null && message != null;
+        }
+
         /** Returns the ready pods, such as {@code 0/1 ready}, followed by the agent's message if there is one. */
         public String progress() {
             String why = reasonText();
@@ -384,6 +389,7 @@ public record ComponentStatus(
         String message = report.map(r -> isBlank(r.message()) ? r.reason() : r.message())
                 .filter(m -> !m.isBlank())
                 .or(() -> report.flatMap(r -> awaitedJobs(copy, r)))
+                .or(() -> awaitedForget(view, copy))
                 .orElse(null);
         String reason = Optional.ofNullable(message)
                 .map(m -> alone ? m : copy.reason() + ": " + m)
@@ -409,6 +415,13 @@ public record ComponentStatus(
                 ComponentDataStatus.roleOf(copy),
                 reported.hasReadyPods(),
                 reported.isStalled());
+    }
+
+    /** Returns what ends the removal of a copy from a revoked cluster; empty = the copy is no such one. */
+    public static Optional<String> awaitedForget(FederationView view, Copy copy) {
+        return view.isRevoked(copy.cluster()) && !copy.state().runs()
+                ? Optional.of("a revoked cluster cannot confirm the removal; `remove " + copy.cluster() + " --forget` ends the wait")
+                : Optional.empty();
     }
 
     /**

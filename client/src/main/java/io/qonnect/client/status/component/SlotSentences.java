@@ -67,6 +67,7 @@ public final class SlotSentences {
                 .collect(Collectors.toSet());
         List<ComponentStatus.CopyStatus> troubled = component.copies().stream()
                 .filter(copy -> copy.blockedByFinalizer()
+                        || copy.awaitsForget()
                         || (serving.contains(copy.cluster()) && !copy.issue().isEmpty()))
                 .toList();
         if (!troubled.isEmpty()) {

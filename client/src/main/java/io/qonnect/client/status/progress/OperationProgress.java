@@ -308,10 +308,18 @@ public record OperationProgress(
         return groups.values().stream()
                 .map(copies -> copies.get(0).component() + " on "
                         + ClusterNameList.of(copies.stream().map(Copy::cluster).toList()) + " stays open: "
-                        + (copies.size() == 1
-                                ? "the cluster is not ready; it is removed there as soon as its agent can."
-                                : "the clusters are not ready; it is removed there as soon as their agents can."))
+                        + whyOpen(view, copies))
                 .toList();
+    }
+
+    private static String whyOpen(FederationView view, List<Copy> copies) {
+        return copies.stream()
+                .flatMap(copy -> ComponentStatus.awaitedForget(view, copy).stream())
+                .findFirst()
+                .map(clause -> clause + ".")
+                .orElse(copies.size() == 1
+                        ? "the cluster is not ready; it is removed there as soon as its agent can."
+                        : "the clusters are not ready; it is removed there as soon as their agents can.");
     }
 
     private static boolean isReady(FederationView view, String cluster) {
