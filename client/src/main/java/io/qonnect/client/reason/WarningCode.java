@@ -113,6 +113,11 @@ public enum WarningCode {
             RunbookEntry.FURTHER_EFFECTS,
             "The other limits are copied from <tenant>, whose changes no longer apply to <namespace>.",
             "Delete the tenant to inherit them again."),
+    REGISTERED_AGAIN(
+            Form.ADVICE,
+            RunbookEntry.FURTHER_EFFECTS,
+            "<cluster> was removed, and this registers it again.",
+            "If you only wanted to free its name, remove it again."),
     NOT_THE_DEFAULT_TENANT(
             Form.ADVICE,
             RunbookEntry.FURTHER_EFFECTS,
