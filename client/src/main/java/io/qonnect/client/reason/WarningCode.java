@@ -123,6 +123,11 @@ public enum WarningCode {
             RunbookEntry.FURTHER_EFFECTS,
             "These limits apply to the namespace \"default\" only.",
             "The tenant of all namespaces without one is <tenant>."),
+    TENANT_ABOVE_QUOTA(
+            Form.WARNING,
+            RunbookEntry.USE_KEPT,
+            "the applications of <namespace> can ask for <amount>, which is above the quota of <limit>. They keep that, and get no more.",
+            "Let them request less, or raise the quota."),
     TENANT_CLUSTER_UNKNOWN(
             Form.ALERT,
             RunbookEntry.NO_EFFECT,
