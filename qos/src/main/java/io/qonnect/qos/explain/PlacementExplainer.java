@@ -66,7 +66,7 @@ public final class PlacementExplainer {
     }
 
     /**
-     * Explains a move for gain against the cluster that the component left, and names the best third candidate.
+     * Explains a move for gain against the cluster that the component left, and names the best other candidate, which may be that cluster.
      *
      * @param proposal the move of Score that was followed; null = none
      */
@@ -81,7 +81,7 @@ public final class PlacementExplainer {
             return ofForcedMove(
                     scores, chosen, "it moves because " + left + " is no longer among its candidates", open);
         }
-        Optional<CandidateCluster> next = nextBest(scores, chosen, open.and(other -> !other.equals(left)));
+        Optional<CandidateCluster> next = nextBest(scores, chosen, open.or(left::equals));
         Optional<String> ahead = gainBeyondValues(scores, chosen, before.get(), proposal);
         if (ahead.isEmpty()) {
             return sentences(scores, chosen, head(scores.component(), chosen), before, next);

@@ -207,6 +207,12 @@ class PlacementExplainerTest {
                 .doesNotContain("fog-cost");
     }
 
+    @Test
+    void namesTheClusterThatAMoveLeftIfItIsTheNextBest() {
+        assertThat(PlacementExplainer.ofMove(reviews(Objective.energy), "fog-energy", "fog-cost", null, open -> true).get(1))
+                .startsWith("Next best: fog-cost,");
+    }
+
     private static ComponentScores reviews(Objective objective) {
         return score(Bookinfo.spec().only(objective).build(), PaperTestbed.profiles());
     }
