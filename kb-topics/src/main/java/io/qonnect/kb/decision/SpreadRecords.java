@@ -45,7 +45,17 @@ public final class SpreadRecords {
         return Collections.unmodifiableSet(applications);
     }
 
-    /** Returns the offset of the newest such record; -1 = none was read. */
+    /** Whether the current decision of an application also keeps releases without {@code overrides} from leading. */
+    public boolean isPatched(AppKey application) {
+        return patched.contains(application);
+    }
+
+    /** Returns the offset of the newest record with overrides or ordered hooks; -1 = none was read. */
+    public long lastPatchedOffset() {
+        return lastPatchedOffset;
+    }
+
+    /** Returns the offset of the newest of all these records; -1 = none was read. */
     public long lastOffset() {
         return lastOffset;
     }

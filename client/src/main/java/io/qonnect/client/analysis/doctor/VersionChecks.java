@@ -4,9 +4,11 @@ import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.decision.SpreadRecords;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.problem.SafeText;
 import io.qonnect.kb.record.ProductVersion;
 import io.qonnect.kb.topic.StreamsInstanceId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,22 +39,31 @@ final class VersionChecks {
                 .toList();
     }
 
-    /** Says what keeps the leads of releases without {@code spread} from leading; empty = nothing does. */
-    private static Optional<Finding> earlierLeads(DiagnosisInput snapshot) {
-        SpreadRecords spread = snapshot.view().decisionState().spreadRecords();
+    /** Says what keeps the leads of earlier releases from leading; empty = nothing does. */
+    private static List<Finding> earlierLeads(DiagnosisInput snapshot) {
+        SpreadRecords records = snapshot.view().decisionState().spreadRecords();
         DiagnosisInput.OffsetRange log = snapshot.kafka().decisions();
-        if (spread.lastOffset() < (log == null ? 0 : log.begin())) {
-            return Optional.empty();
+        long begin = log == null ? 0 : log.begin();
+        List<AppKey> patched = records.applications().stream().filter(records::isPatched).toList();
+        List<AppKey> spread = records.applications().stream().filter(key -> !records.isPatched(key)).toList();
+        List<Finding> findings = new ArrayList<>();
+        if (records.lastPatchedOffset() >= begin) {
+            findings.add(cannotLead("0.1.0", patched, "have hooks or overrides", "hooks and overrides"));
         }
-        List<String> names =
-                spread.applications().stream().map(DisplayFormatter::app).toList();
-        return Optional.of(Finding.ok(
+        if (records.lastOffset() >= begin && (findings.isEmpty() || !spread.isEmpty())) {
+            findings.add(cannotLead("0.0.3", spread, "are spread", "spread"));
+        }
+        return findings;
+    }
+
+    private static Finding cannotLead(String release, List<AppKey> applications, String predicate, String feature) {
+        List<String> names = applications.stream().map(DisplayFormatter::app).toList();
+        return Finding.ok(
                 Finding.Area.versions,
-                "Leads of 0.0.3 and earlier cannot lead "
+                "Leads of " + release + " and earlier cannot lead "
                         + (names.isEmpty()
-                                ? "until the lead has deleted the old decisions about spread."
-                                : "while these applications have hooks or overrides, or are spread: "
-                                        + NameList.of(names) + ".")));
+                                ? "until the lead has deleted the old decisions about " + feature + "."
+                                : "while these applications " + predicate + ": " + NameList.of(names) + "."));
     }
 
     /**

@@ -7,6 +7,7 @@ import io.qonnect.client.analysis.doctor.Finding.Area;
 import io.qonnect.client.reason.RunbookEntry;
 import io.qonnect.kb.decision.CopyBuilder;
 import io.qonnect.kb.decision.CopyState;
+import io.qonnect.kb.decision.Decision;
 import io.qonnect.kb.topic.Topics;
 import java.util.List;
 import java.util.Map;
@@ -99,5 +100,21 @@ class VersionChecksTest {
 
         fixture.decide(List.of(Fixture.copy("details", CopyState.Serving)), List.of());
         assertThat(found.get()).singleElement().asString().contains("until the lead has deleted");
+    }
+
+    @Test
+    void saysThatOverridesAlsoKeepTheNextReleaseFromLeading() {
+        Fixture fixture = Fixture.healthy();
+        Supplier<List<String>> found = () -> fixture.diagnosis().findings().stream()
+                .map(Finding::found)
+                .filter(text -> text.contains("cannot lead"))
+                .toList();
+
+        fixture.put(Topics.DECISIONS, "", fixture.nextDecision().kind(Decision.Kind.OverrideChange).build());
+        assertThat(found.get())
+                .containsExactly("Leads of 0.1.0 and earlier cannot lead while these applications have hooks or overrides: bookinfo.");
+
+        fixture.decide(List.of(Fixture.copy("details", CopyState.Serving)), List.of());
+        assertThat(found.get()).singleElement().asString().contains("0.1.0", "until the lead has deleted");
     }
 }
