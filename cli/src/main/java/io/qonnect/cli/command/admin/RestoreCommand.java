@@ -121,9 +121,7 @@ public final class RestoreCommand extends BaseCommand {
         return new BackupRestorer.Progress() {
             @Override
             public void registered(int clusters) {
-                console()
-                        .data(clusters + " of "
-                                + DisplayFormatter.count(backup.clusters().size(), "cluster") + " registered.");
+                console().data(registrations(clusters, backup.clusters().size()));
             }
 
             @Override
@@ -138,6 +136,14 @@ public final class RestoreCommand extends BaseCommand {
                 ProgressWaiter.until(connection, console(), waitTimeout, help, check);
             }
         };
+    }
+
+    /** Says how many of a backup's clusters the restore has registered. The federation had the others. */
+    static String registrations(int added, int all) {
+        if (added == 0) {
+            return all == 0 ? "The backup has no clusters." : "Every cluster of the backup is registered already.";
+        }
+        return added + " of " + DisplayFormatter.count(all, "cluster") + " registered" + (added < all ? "; the federation has the rest already." : ".");
     }
 
     private String read() {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.qonnect.cli.command.admin;
+
+import org.jspecify.annotations.NullMarked;
