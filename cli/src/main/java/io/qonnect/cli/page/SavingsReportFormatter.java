@@ -24,6 +24,9 @@ public final class SavingsReportFormatter {
     static final String UNKNOWN = "unknown";
     private static final int MAX_MOVES = 20;
 
+    /** The smallest share that shows as 0.1 %. */
+    private static final double MIN_SHARE = 0.0005;
+
     private SavingsReportFormatter() {}
 
     /** Returns the tables and remarks, followed by the most recent moves if requested. */
@@ -129,8 +132,9 @@ public final class SavingsReportFormatter {
         return value == null ? UNKNOWN : EstimateFormat.amount(value, unit);
     }
 
+    /** Returns a share in brackets, after a space; empty = it is not known, or would be rounded to zero. */
     static String share(@Nullable Double saved, @Nullable Double baseline) {
-        return saved == null || baseline == null || saved == 0 || baseline <= 0
+        return saved == null || baseline == null || baseline <= 0 || Math.abs(saved / baseline) < MIN_SHARE
                 ? ""
                 : " (" + EstimateFormat.percent(saved / baseline) + ")";
     }

@@ -45,6 +45,12 @@ class SavingsReportFormatterTest {
             """);
 
     @Test
+    void leavesOutAShareThatIsRoundedToZero() {
+        assertThat(SavingsReportFormatter.share(-0.04, 100.0)).isEmpty();
+        assertThat(SavingsReportFormatter.share(-0.06, 100.0)).isEqualTo(" (-0.1 %)");
+    }
+
+    @Test
     void printsWhatTheManualShows() throws IOException {
         String text = SavingsReportFormatter.text(savings(), false);
         assertThat(text).contains("Estimates", "0.9 EUR (22.5 %)", "-50 Wh (-4.2 %)", "carbon in east");
