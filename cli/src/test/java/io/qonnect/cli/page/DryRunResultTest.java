@@ -86,7 +86,7 @@ class DryRunResultTest {
                 .startsWith("Of 2 components of shop, 1 would start, 1 would find no place.\n")
                 .endsWith("db fits nowhere now.\n  1 cluster has no room: fog-1.\n    fog-1 has no room for db.\n");
         assertThat(DryRunFormatter.text(DryRunResult.of(Optional.of(after), after, sheet("web"))))
-                .startsWith("Of 1 components of shop, none would move.\n");
+                .startsWith("Of 1 component of shop, none would move.\n");
     }
 
     @Test

@@ -90,7 +90,7 @@ class OperateIT {
                 .as(err.toString())
                 .isEqualTo(ExitCode.OK);
         assertThat(out.toString())
-                .startsWith("Of 1 components of asked, 1 would move.\n")
+                .startsWith("Of 1 component of asked, 1 would move.\n")
                 .containsPattern("web +cloud-energy +cloud-performance\n")
                 .contains("web -> cloud-performance: carbon decides");
         fleet.awaitPlaced(app.name(), Map.of("web", "cloud-energy"));
