@@ -20,7 +20,7 @@ public final class InputProblemFormatter {
                 0,
                 "is an application already, with a name, tiers and weights of its own",
                 "only manifests are put into a new one",
-                "Publish it alone, without the options for manifests",
+                "Publish it alone, without --name, --tier and the other options for manifests",
                 file);
     }
 
