@@ -4,6 +4,7 @@ import io.qonnect.cli.access.FederationAccess;
 import io.qonnect.cli.access.GatewayCall;
 import io.qonnect.cli.command.RootCommand;
 import io.qonnect.cli.command.TestbedCommand;
+import io.qonnect.cli.command.options.KindConverter;
 import io.qonnect.cli.console.ExitCode;
 import io.qonnect.cli.console.KubectlArguments;
 import io.qonnect.cli.console.KubectlHints;
@@ -33,6 +34,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -215,12 +217,31 @@ public final class CommandExecutor {
         if (suggestion.isPresent()) {
             err.println("The command here is: " + String.join(" ", terminal.program(), suggestion.get()));
         } else {
-            TypoSuggester.suggestionFor(problem).ifPresent(err::println);
+            TypoSuggester.suggestionFor(problem).or(() -> missingKind(problem, args)).ifPresent(err::println);
         }
         var spec = command.getCommandSpec();
         String path = spec.qualifiedName().substring(spec.root().name().length());
         err.println("See: " + terminal.program() + path + " --help");
         return ExitCode.USAGE;
+    }
+
+    /** Returns a hint for a command such as {@code delete hello}, which has a name in the place of the kind. */
+    private static Optional<String> missingKind(CommandLine.ParameterException problem, String[] args) {
+        String name = problem.getValue();
+        var argument = problem.getArgSpec();
+        if (name == null || argument == null || Stream.of(argument.converters()).noneMatch(KindConverter.class::isInstance)) {
+            return Optional.empty();
+        }
+        int next = List.of(args).lastIndexOf(name) + 1;
+        if (next < args.length && !args[next].startsWith("-")) {
+            return Optional.empty(); // a name follows, so this word was meant as a kind
+        }
+        String command = problem.getCommandLine().getCommandName();
+        return Stream.ofNullable(argument.completionCandidates())
+                .flatMap(kinds -> StreamSupport.stream(kinds.spliterator(), false))
+                .filter(kind -> kind.equals("app") || kind.equals("apps"))
+                .findFirst()
+                .map(kind -> "If " + name + " is an application, say so: " + command + " " + kind + " " + name);
     }
 
     private int printFailure(RequestFailed failure, PrintWriter err) {

@@ -97,4 +97,11 @@ class TypoSuggesterTest {
     void suggestsWhatIsHarmless(String line, String meant) {
         assertThat(answer(line)).contains("Did you mean: " + meant + "?");
     }
+
+    @Test
+    void suggestsTheKindThatIsMissingBeforeAName() {
+        assertThat(answer("delete hello --wait")).contains("delete app hello");
+        assertThat(answer("get hello")).contains("get apps hello");
+        assertThat(answer("delete service hello")).doesNotContain("is an application");
+    }
 }
