@@ -56,8 +56,14 @@ public enum QuotaResource {
         };
     }
 
-    /** Returns an amount with the name of the resource, such as {@code 500m of CPU}. */
+    /** Returns an amount with the name of the resource, such as {@code 500m of CPU} or {@code 2 CPUs}. */
     public String phrase(long amount) {
+        if (this == Cpu && amount % 1000 == 0) {
+            return text(amount) + (amount == 1000 ? " CPU" : " CPUs");
+        }
+        if (this == Components && amount == 1) {
+            return "1 component";
+        }
         return text(amount) + " " + suffix;
     }
 }

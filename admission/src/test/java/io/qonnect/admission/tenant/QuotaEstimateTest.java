@@ -128,8 +128,8 @@ class QuotaEstimateTest {
                         "",
                         "scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, maxReplicas: 50"));
 
-        assertThat(refusals("cpu: 1", scaler, web)).singleElement().asString().contains("to 5 of CPU");
-        assertThat(refusals("cpu: 1", web, scaler)).singleElement().asString().contains("to 5 of CPU");
+        assertThat(refusals("cpu: 1", scaler, web)).singleElement().asString().contains("to 5 CPUs");
+        assertThat(refusals("cpu: 1", web, scaler)).singleElement().asString().contains("to 5 CPUs");
     }
 
     @ParameterizedTest
