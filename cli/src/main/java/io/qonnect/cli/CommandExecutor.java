@@ -217,7 +217,9 @@ public final class CommandExecutor {
         if (suggestion.isPresent()) {
             err.println("The command here is: " + String.join(" ", terminal.program(), suggestion.get()));
         } else {
-            TypoSuggester.suggestionFor(problem).or(() -> missingKind(problem, args)).ifPresent(err::println);
+            TypoSuggester.suggestionFor(problem)
+                    .or(() -> missingKind(problem, args))
+                    .ifPresent(err::println);
         }
         var spec = command.getCommandSpec();
         String path = spec.qualifiedName().substring(spec.root().name().length());
@@ -229,7 +231,9 @@ public final class CommandExecutor {
     private static Optional<String> missingKind(CommandLine.ParameterException problem, String[] args) {
         String name = problem.getValue();
         var argument = problem.getArgSpec();
-        if (name == null || argument == null || Stream.of(argument.converters()).noneMatch(KindConverter.class::isInstance)) {
+        if (name == null
+                || argument == null
+                || Stream.of(argument.converters()).noneMatch(KindConverter.class::isInstance)) {
             return Optional.empty();
         }
         int next = List.of(args).lastIndexOf(name) + 1;

@@ -89,7 +89,8 @@ public final class DryRunFormatter {
         changes.values().removeIf(count -> count == 0);
         long components = places.stream().map(Place::component).distinct().count();
         String slots = places.size() > components ? places.size() + " places for " : "";
-        String all = "Of " + slots + DisplayFormatter.count(components, "component") + " of " + DisplayFormatter.app(application) + ", ";
+        String all = "Of " + slots + DisplayFormatter.count(components, "component") + " of "
+                + DisplayFormatter.app(application) + ", ";
         return changes.isEmpty()
                 ? all + "none would move."
                 : changes.entrySet().stream()

@@ -20,7 +20,8 @@ public final class VersionHistoryFormatter {
                     Long.toString(entry.generation()),
                     at == null ? "-" : at.truncatedTo(ChronoUnit.SECONDS).toString(),
                     Objects.requireNonNullElse(entry.author(), "-"),
-                    (entry.inForce() ? "in force" : "superseded") + (failed.hasFailed(entry.generation()) ? ", failed" : ""),
+                    (entry.inForce() ? "in force" : "superseded")
+                            + (failed.hasFailed(entry.generation()) ? ", failed" : ""),
                     Objects.requireNonNullElse(entry.change(), "-")));
         }
         return table.text();

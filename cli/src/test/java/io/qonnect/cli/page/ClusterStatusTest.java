@@ -81,7 +81,8 @@ class ClusterStatusTest {
 
     @Test
     void healthOfRevokedClusterIsUnknown() {
-        ClusterRegistration revoked = ClusterRegistration.open("fog-1", Tier.fog, null, null, Map.of(), Map.of()).asRevoked();
+        ClusterRegistration revoked = ClusterRegistration.open("fog-1", Tier.fog, null, null, Map.of(), Map.of())
+                .asRevoked();
         view.accept(TopicRecord.withoutHeaders(Topics.CLUSTERS, 0, 0, 0, "fog-1", Json.bytes(revoked)));
         assertThat(HealthFormatter.cell(ClusterStatus.all(view).get(0))).isEqualTo("Unknown");
     }

@@ -175,15 +175,24 @@ class OperationDoorsTest {
         try (RecordedGateway gateway = start(Situation.FAILED_ROLLOUT)) {
             // the lead's decision on the version that the command is about to publish
             long next = 50_001;
-            Decision last = gateway.read(state -> state.view().decisionState().decision(ShopFleet.SHOPS).orElseThrow());
-            Rollout failed = new Rollout(Rollout.State.RolledBack, 1L, next, 1, 4, List.of("till"), "it crashes", Map.of(), List.of());
+            Decision last = gateway.read(state ->
+                    state.view().decisionState().decision(ShopFleet.SHOPS).orElseThrow());
+            Rollout failed = new Rollout(
+                    Rollout.State.RolledBack, 1L, next, 1, 4, List.of("till"), "it crashes", Map.of(), List.of());
             gateway.add(
                     Topics.DECISIONS,
                     ShopFleet.SHOPS.toString(),
-                    new DecisionBuilder().from(last).seq(last.seq() + 1).generation(next).rollout(failed).build());
+                    new DecisionBuilder()
+                            .from(last)
+                            .seq(last.seq() + 1)
+                            .generation(next)
+                            .rollout(failed)
+                            .build());
 
             CommandUsers.Result result = new CommandUsers(gateway)
-                    .run(Objects.requireNonNull(RecordedGateway.USERS.get("admin")), "set qos shops carbon=1 --wait --timeout 5s");
+                    .run(
+                            Objects.requireNonNull(RecordedGateway.USERS.get("admin")),
+                            "set qos shops carbon=1 --wait --timeout 5s");
 
             assertThat(result.err()).contains("describe app shops").doesNotContain("Next: qonnect resume");
         }

@@ -209,7 +209,8 @@ class PlacementExplainerTest {
 
     @Test
     void namesTheClusterThatAMoveLeftIfItIsTheNextBest() {
-        assertThat(PlacementExplainer.ofMove(reviews(Objective.energy), "fog-energy", "fog-cost", null, open -> true).get(1))
+        assertThat(PlacementExplainer.ofMove(reviews(Objective.energy), "fog-energy", "fog-cost", null, open -> true)
+                        .get(1))
                 .startsWith("Next best: fog-cost,");
     }
 

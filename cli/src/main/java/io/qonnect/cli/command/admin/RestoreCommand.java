@@ -143,7 +143,8 @@ public final class RestoreCommand extends BaseCommand {
         if (added == 0) {
             return all == 0 ? "The backup has no clusters." : "Every cluster of the backup is registered already.";
         }
-        return added + " of " + DisplayFormatter.count(all, "cluster") + " registered" + (added < all ? "; the federation has the rest already." : ".");
+        return added + " of " + DisplayFormatter.count(all, "cluster") + " registered"
+                + (added < all ? "; the federation has the rest already." : ".");
     }
 
     private String read() {

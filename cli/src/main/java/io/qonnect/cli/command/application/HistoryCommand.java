@@ -75,7 +75,8 @@ public class HistoryCommand extends BaseCommand {
         List<HistoryEntry> entries = HistoryEntry.of(versions);
         switch (output) {
             case text -> {
-                FailedVersions failed = new FailedVersions(versions, connection.change().rollouts(), key);
+                FailedVersions failed =
+                        new FailedVersions(versions, connection.change().rollouts(), key);
                 console().raw(VersionHistoryFormatter.text(entries, failed));
             }
             case json -> console().raw(DisplayFormatter.json(entries));

@@ -43,7 +43,8 @@ public class RollbackCommand extends BaseCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "GENERATION",
-            description = "One of those that history lists. Default: the newest earlier one whose roll-out has not failed.")
+            description =
+                    "One of those that history lists. Default: the newest earlier one whose roll-out has not failed.")
     @Nullable
     Long generation;
 

@@ -106,7 +106,8 @@ public final class RevokeCommand extends BaseCommand {
         if (!removed) {
             console()
                     .suggestNext(
-                            "remove " + name + " --forget        # ends the clean-up there; components with data start elsewhere, empty");
+                            "remove " + name
+                                    + " --forget        # ends the clean-up there; components with data start elsewhere, empty");
         }
     }
 

@@ -53,7 +53,8 @@ public final class SetClusterCommand extends BaseCommand {
     public Integer call() {
         var at = connection.run(new SetCluster(name, changes));
         String declared = changes.entrySet().stream()
-                .map(change -> change.getKey() + (change.getValue().isBlank() ? " is taken back" : " is " + change.getValue()))
+                .map(change ->
+                        change.getKey() + (change.getValue().isBlank() ? " is taken back" : " is " + change.getValue()))
                 .collect(Collectors.joining(", "));
         console().data(name + " declared: " + declared + ". Recorded: " + at);
         console().suggestNext("get clusters " + name + " -o wide");

@@ -238,7 +238,8 @@ class PublishInputOptionsTest {
         write("web.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}}");
         write("application.yaml", APPLICATION);
         assertThat(run("-f", folder.toString(), "--name", "shop")).isEqualTo(ExitCode.REFUSED);
-        assertThat(err.toString()).contains("application.yaml: the document is an application already", "without --name");
+        assertThat(err.toString())
+                .contains("application.yaml: the document is an application already", "without --name");
     }
 
     @Test

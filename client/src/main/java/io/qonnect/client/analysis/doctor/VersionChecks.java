@@ -44,8 +44,11 @@ final class VersionChecks {
         SpreadRecords records = snapshot.view().decisionState().spreadRecords();
         DiagnosisInput.OffsetRange log = snapshot.kafka().decisions();
         long begin = log == null ? 0 : log.begin();
-        List<AppKey> patched = records.applications().stream().filter(records::isPatched).toList();
-        List<AppKey> spread = records.applications().stream().filter(key -> !records.isPatched(key)).toList();
+        List<AppKey> patched =
+                records.applications().stream().filter(records::isPatched).toList();
+        List<AppKey> spread = records.applications().stream()
+                .filter(key -> !records.isPatched(key))
+                .toList();
         List<Finding> findings = new ArrayList<>();
         if (records.lastPatchedOffset() >= begin) {
             findings.add(cannotLead("0.1.0", patched, "have hooks or overrides", "hooks and overrides"));

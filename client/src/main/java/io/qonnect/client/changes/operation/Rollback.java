@@ -73,12 +73,15 @@ public record Rollback(
                 .filter(version -> failed.objection(version).isEmpty())
                 .findFirst()
                 .orElseThrow(() -> RequestFailed.notAccepted("No good version of " + DisplayFormatter.app(key)
-                        + " before generation " + versions.current().generation() + " is kept. The newest is generation "
-                        + previous.generation() + ", but " + failed.objection(previous).orElseThrow()
+                        + " before generation " + versions.current().generation()
+                        + " is kept. The newest is generation "
+                        + previous.generation() + ", but "
+                        + failed.objection(previous).orElseThrow()
                         + ". Publish a corrected version, or name a generation to go back to it anyway."));
     }
 
-    private static Optional<Warning> warning(WarningCode code, FailedVersions failed, ApplicationVersionMetadata version) {
+    private static Optional<Warning> warning(
+            WarningCode code, FailedVersions failed, ApplicationVersionMetadata version) {
         return failed.objection(version).map(why -> code.of(version.generation(), why));
     }
 

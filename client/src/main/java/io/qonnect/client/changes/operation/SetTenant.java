@@ -35,14 +35,17 @@ public record SetTenant(String namespace, JsonNode document) implements TenantOp
         TenantStatus.runningByNamespace(view).entrySet().stream()
                 .filter(running -> appliesTo(view, running.getKey()))
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(running -> warnings.addAll(aboveQuota(running.getKey(), TenantStatus.of(tenant, running.getValue()))));
+                .forEach(running ->
+                        warnings.addAll(aboveQuota(running.getKey(), TenantStatus.of(tenant, running.getValue()))));
         return warnings;
     }
 
     /** Whether these limits bind a namespace. Those of the default tenant bind each namespace without a tenant. */
     private boolean appliesTo(FederationView view, String other) {
         return namespace.equals(Tenant.DEFAULT)
-                ? TenantLimitPredictor.tenant(view, other).map(Tenant::inherited).orElse(true)
+                ? TenantLimitPredictor.tenant(view, other)
+                        .map(Tenant::inherited)
+                        .orElse(true)
                 : namespace.equals(other);
     }
 

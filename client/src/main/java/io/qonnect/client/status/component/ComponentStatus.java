@@ -420,7 +420,8 @@ public record ComponentStatus(
     /** Returns what ends the removal of a copy from a revoked cluster; empty = the copy is no such one. */
     public static Optional<String> awaitedForget(FederationView view, Copy copy) {
         return view.isRevoked(copy.cluster()) && !copy.state().runs()
-                ? Optional.of("a revoked cluster cannot confirm the removal; `remove " + copy.cluster() + " --forget` ends the wait")
+                ? Optional.of("a revoked cluster cannot confirm the removal; `remove " + copy.cluster()
+                        + " --forget` ends the wait")
                 : Optional.empty();
     }
 

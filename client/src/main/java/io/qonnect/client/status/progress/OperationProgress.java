@@ -317,9 +317,10 @@ public record OperationProgress(
                 .flatMap(copy -> ComponentStatus.awaitedForget(view, copy).stream())
                 .findFirst()
                 .map(clause -> clause + ".")
-                .orElse(copies.size() == 1
-                        ? "the cluster is not ready; it is removed there as soon as its agent can."
-                        : "the clusters are not ready; it is removed there as soon as their agents can.");
+                .orElse(
+                        copies.size() == 1
+                                ? "the cluster is not ready; it is removed there as soon as its agent can."
+                                : "the clusters are not ready; it is removed there as soon as their agents can.");
     }
 
     private static boolean isReady(FederationView view, String cluster) {

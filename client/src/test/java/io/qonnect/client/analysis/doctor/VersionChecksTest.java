@@ -110,9 +110,13 @@ class VersionChecksTest {
                 .filter(text -> text.contains("cannot lead"))
                 .toList();
 
-        fixture.put(Topics.DECISIONS, "", fixture.nextDecision().kind(Decision.Kind.OverrideChange).build());
+        fixture.put(
+                Topics.DECISIONS,
+                "",
+                fixture.nextDecision().kind(Decision.Kind.OverrideChange).build());
         assertThat(found.get())
-                .containsExactly("Leads of 0.1.0 and earlier cannot lead while these applications have hooks or overrides: bookinfo.");
+                .containsExactly(
+                        "Leads of 0.1.0 and earlier cannot lead while these applications have hooks or overrides: bookinfo.");
 
         fixture.decide(List.of(Fixture.copy("details", CopyState.Serving)), List.of());
         assertThat(found.get()).singleElement().asString().contains("0.1.0", "until the lead has deleted");

@@ -105,7 +105,8 @@ class RollbackTest {
     void goesToTheBaselineWhenOnlyTheNewestDecisionIsLeft() {
         List.of(1, 2, 3).forEach(this::publish);
 
-        assertThat(rollback(decisions(rollout(Rollout.State.RolledBack, 1, 3)), null).warningsOfChoice())
+        assertThat(rollback(decisions(rollout(Rollout.State.RolledBack, 1, 3)), null)
+                        .warningsOfChoice())
                 .containsExactly(WarningCode.FAILED_VERSION_SKIPPED.of(2, "its roll-out was never completed"));
     }
 
@@ -137,8 +138,10 @@ class RollbackTest {
 
     private void publish(int replicas) {
         RolloutSpec waves = new RolloutSpec(List.of(new RolloutSpec.Wave(1, false, Map.of())), 5, onFailure, null);
-        Wish wish = Objects.requireNonNull(
-                fleet.publish(Spread.all(List.of()), replicas, waves).view().wishes().get(LedFleet.APP));
+        Wish wish = Objects.requireNonNull(fleet.publish(Spread.all(List.of()), replicas, waves)
+                .view()
+                .wishes()
+                .get(LedFleet.APP));
         versions.accept(TopicRecord.withoutHeaders(
                 Topics.VERSIONS, 0, 0, 0, VersionTopicKeys.key(LedFleet.APP, slot++), Json.bytes(wish)));
     }
@@ -146,7 +149,10 @@ class RollbackTest {
     /** Returns what a reader knows after the lead has trimmed its log. */
     private FederationView onlyEvents() {
         FederationView view = new FederationView();
-        fleet.view().events().forEach(event -> view.accept(TopicRecord.withoutHeaders(Topics.EVENTS, 0, 0, 0, "", Json.bytes(event))));
+        fleet.view()
+                .events()
+                .forEach(event ->
+                        view.accept(TopicRecord.withoutHeaders(Topics.EVENTS, 0, 0, 0, "", Json.bytes(event))));
         return view;
     }
 
