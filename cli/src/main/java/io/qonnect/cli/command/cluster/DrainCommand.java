@@ -50,7 +50,7 @@ public final class DrainCommand extends BaseCommand {
     public Integer call() {
         WaitLimit limit = waiting.limit(view -> VisibleDrainProgress.awaitsData(view, name));
         var at = connection.run(new DrainCluster(name, force));
-        console().data(name + " drains, and gets nothing new until you uncordon it. Recorded: " + at);
+        console().data(name + " drains: it gets nothing new until you uncordon it. Recorded: " + at);
         OperationProgress end = waiting.waits()
                 ? ProgressWaiter.until(connection, console(), limit, List.of(), this::drainProgress)
                 : drainProgress(connection.view(ViewTopic.Decisions, ViewTopic.Profiles, ViewTopic.Reports));
