@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the moves of components between clusters from the decision log. */
 public final class MoveCollector {
+    /** The cause with which Jobs that have a deadline get their cluster. Each run is a first placement. */
+    private static final String RUN_STARTED = "RunStarted";
+
     private final Map<AppKey, MoveHistory> histories = new HashMap<>();
 
     /** The moves of one application. */
@@ -57,7 +60,7 @@ public final class MoveCollector {
      * @param from the previous cluster; null = none
      * @param to the new cluster
      * @param why why the component left its previous cluster; for a first placement, why this cluster was chosen
-     * @param cause the type of the decision's trigger; null = it has none
+     * @param cause the type of the decision's trigger, or {@code RunStarted}; null = the decision has no trigger
      * @param arrived when the new copy was first known to serve; null = not yet, or never
      * @param outage the time around the move during which no copy served; null = there was none, or none is recorded
      */
@@ -102,8 +105,9 @@ public final class MoveCollector {
             if (!choice.cluster().equals(from) && !isRenumbered(history.choices, choice)) {
                 history.open.put(choice.slot(), history.moves.size());
                 String why = PlacementExplainer.firstReason(choice).orElse("");
-                String cause =
-                        decision.trigger() == null ? null : decision.trigger().type();
+                String cause = from == null && decision.runs().containsKey(component)
+                        ? RUN_STARTED
+                        : decision.trigger() == null ? null : decision.trigger().type();
                 Transfer transfer = decision.transfer(component);
                 history.moves.add(
                         transfer == null
@@ -158,7 +162,7 @@ public final class MoveCollector {
                         && old.cluster().equals(choice.cluster()));
     }
 
-    /** Forgets the slots that a smaller number or {@code All} has ended, so that a later slot of that number does not seem to move. */
+    /** Forgets the slots that a smaller number, {@code All} or the next run has ended, so that a later slot of that number does not seem to move. */
     private static void forgetEndedSlots(MoveHistory history, Decision decision) {
         Set<String> withSites = decision.copies().stream()
                 .map(Copy::slot)
@@ -167,7 +171,9 @@ public final class MoveCollector {
                 .collect(Collectors.toSet());
         history.places
                 .keySet()
-                .removeIf(slot -> (!slot.isFirst() || withSites.contains(slot.component()))
+                .removeIf(slot -> (!slot.isFirst()
+                                || withSites.contains(slot.component())
+                                || decision.waitingRun(slot.component()).isPresent())
                         && decision.choice(slot) == null
                         && decision.pending(slot) == null);
         history.open.keySet().retainAll(history.places.keySet());
