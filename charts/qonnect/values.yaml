@@ -93,7 +93,7 @@ etcd:
 podSecurityContext: {}
 
 console:
-  # The service account with which `qonnect console` signs in. It may change everything. Needs control.gateway.login=kubernetes.
+  # The service account with which `qonnect console` signs in. It may change everything. It exists only with control.gateway.login=kubernetes.
   enabled: false
 
 networkPolicy:

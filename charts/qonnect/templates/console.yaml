@@ -1,4 +1,4 @@
-{{- if (.Values.console).enabled }}
+{{- if and (.Values.console).enabled (eq (.Values.control.gateway).login "kubernetes") }}
 apiVersion: v1
 kind: ServiceAccount
 metadata: {{- include "qonnect.metadata" (dict "root" . "component" "console") | nindent 2 }}

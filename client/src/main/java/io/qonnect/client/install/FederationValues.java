@@ -29,6 +29,7 @@ final class FederationValues {
                 .set("control.sealing.enabled", true)
                 .set("control.gateway.login", "kubernetes")
                 .set("control.gateway.replicas", 1)
+                .set("console.enabled", true)
                 .merge(earlier);
         if (!earlier.isMissingNode()) {
             requireSameFederation(name, values, own);
@@ -39,10 +40,6 @@ final class FederationValues {
             values.remove(BundledBroker.PORT);
         }
         values.merge(given.json()).set("agent.cluster", name).set("join.enabled", false);
-        values.set(
-                "console.enabled",
-                values.get("console.enabled").asBoolean(true)
-                        && values.get("control.gateway.login").asText().equals("kubernetes"));
         if (own != null) {
             values.set("kafka.enabled", false)
                     .set(SERVERS, own.servers())

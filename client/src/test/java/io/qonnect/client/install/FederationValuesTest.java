@@ -28,13 +28,21 @@ class FederationValuesTest {
         ChartValues values = after(
                 "{control: {cloudEstimates: false, gateway: {login: oidc}}, agent: {claimRetention: 1h}}",
                 "{agent: {claimRetention: 2h}}");
-        assertThat(Stream.of(
-                                "control.cloudEstimates",
-                                "control.sealing.enabled",
-                                "agent.claimRetention",
-                                "console.enabled")
+        assertThat(Stream.of("control.cloudEstimates", "control.sealing.enabled", "agent.claimRetention")
                         .map(path -> values.get(path).asText()))
-                .containsExactly("false", "true", "2h", "false");
+                .containsExactly("false", "true", "2h");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'{}', true", "'{console: {enabled: false}}', false"})
+    void theConsoleIsAsItWasAfterSingleSignOnIsUndone(String first, boolean enabled) {
+        String withLogin =
+                after(first, "{control: {gateway: {login: oidc}}}").json().toString();
+
+        assertThat(after(withLogin, "{control: {gateway: {login: kubernetes}}}")
+                        .get("console.enabled")
+                        .asBoolean())
+                .isEqualTo(enabled);
     }
 
     @ParameterizedTest

@@ -59,6 +59,14 @@ class UmbrellaTest {
         assertThat(found.isFailed()).as(found.getMessages().toString()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"kubernetes, true", "'', false"})
+    void theConsoleHasAnAccountOnlyIfTheGatewayTakesItsTokens(String login, boolean exists) {
+        List<String> objects = objects(Map.of("console.enabled", "true", "control.gateway.login", login));
+
+        assertThat(objects.contains("ServiceAccount qonnect-console")).isEqualTo(exists);
+    }
+
     @Test
     void givesTheNumberOfPartitionsToEveryoneWhoCreatesTopics() {
         List<JsonNode> objects =
