@@ -67,6 +67,12 @@ class MainTest {
     }
 
     @Test
+    void aNewClusterNeedsItsTier() {
+        assertThat(run("join", "edge-7", "--bootstrap-servers", "127.0.0.1:1")).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("--tier edge");
+    }
+
+    @Test
     void checksClientSettingsBeforeConnecting() {
         assertThat(run("get", "apps", "--bootstrap-servers", "127.0.0.1:1", "--kafka-config", "no-such-file"))
                 .isEqualTo(ExitCode.REFUSED);

@@ -52,7 +52,7 @@ class HelpFormatterTest {
     @CsvSource({
         "publish, qonnect publish [OPTIONS] -f FILE|FOLDER",
         "diff, qonnect diff [OPTIONS] [APP] [FROM] [TO]",
-        "join, qonnect join [OPTIONS] --tier TIER NAME",
+        "join, qonnect join [OPTIONS] NAME",
         "set qos, qonnect set qos [OPTIONS] APP OBJECTIVE=WEIGHT...",
         "keys, qonnect keys COMMAND [OPTIONS]"
     })

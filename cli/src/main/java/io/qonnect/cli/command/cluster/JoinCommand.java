@@ -3,6 +3,7 @@ package io.qonnect.cli.command.cluster;
 import io.qonnect.cli.command.base.BaseCommand;
 import io.qonnect.cli.command.options.ConnectionOptions;
 import io.qonnect.cli.console.ExitCode;
+import io.qonnect.client.RequestFailed;
 import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.RecordPosition;
 import io.qonnect.client.changes.input.ConnectivityHints;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,8 +48,12 @@ public final class JoinCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The cluster's name; a DNS label.")
     String name = "";
 
-    @Option(names = "--tier", required = true, paramLabel = "TIER", description = "cloud, fog or edge.")
-    String tier = "";
+    @Option(
+            names = "--tier",
+            paramLabel = "TIER",
+            description = "cloud, fog or edge. Required, unless --kube-context names a member.")
+    @Nullable
+    String tier;
 
     @Mixin
     RegistrationOptions declared = new RegistrationOptions();
@@ -74,6 +80,7 @@ public final class JoinCommand extends BaseCommand {
             return installAgent();
         }
         release.requireUnused();
+        requireTier();
         ClusterRegistration registration = registration();
         JoinCluster join = new JoinCluster(registration, ifAbsent, invitation.renew);
         ChangeContext context = connection.change();
@@ -119,6 +126,9 @@ public final class JoinCommand extends BaseCommand {
         String uid = new ClusterPreflight(cluster).identify();
         Map<String, ClusterRegistration> members =
                 connection.view(ViewTopic.Clusters).registrations();
+        if (!members.containsKey(name)) {
+            requireTier();
+        }
         MemberSetup setup = new MemberSetup(name, ifAbsent && members.containsKey(name) ? Map.of() : changes, console())
                 .identifiedBy(uid);
         try (BundledCharts charts = ReleaseOptions.charts()) {
@@ -142,9 +152,15 @@ public final class JoinCommand extends BaseCommand {
                         member,
                         timeout,
                         console().commands(),
-                        console().commands().of("join " + name + " --tier " + tier + release.arguments(cluster)));
+                        console().commands().of("join " + name + release.arguments(cluster)));
                 console().suggestNext("get clusters");
             });
+        }
+    }
+
+    private void requireTier() {
+        if (tier == null) {
+            throw RequestFailed.usage("Say where " + name + " stands with --tier cloud, --tier fog or --tier edge.");
         }
     }
 
