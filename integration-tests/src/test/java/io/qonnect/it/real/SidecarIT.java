@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.record.Json;
+import io.qonnect.testbed.federation.IstioInstaller;
 import io.qonnect.testbed.federation.IstioMesh;
 import io.qonnect.testbed.federation.MeshLayout;
 import io.qonnect.testbed.images.IstioImages;
@@ -201,7 +202,7 @@ class SidecarIT {
                     () -> real.federation()
                             .member(cluster)
                             .view()
-                            .list(ApiResource.PODS, IstioMesh.NAMESPACE, "app=istiod")
+                            .list(ApiResource.PODS, IstioInstaller.NAMESPACE, "app=istiod")
                             .isEmpty());
             startNewCopies(places);
             Awaitility.await("the old copies stay")
@@ -234,6 +235,9 @@ class SidecarIT {
     private void scaleIstiod(String cluster, int replicas) {
         ObjectNode patch = Json.mapper().createObjectNode();
         patch.putObject("spec").put("replicas", replicas);
-        real.federation().member(cluster).view().patch(ApiResource.DEPLOYMENTS, IstioMesh.NAMESPACE, "istiod", patch);
+        real.federation()
+                .member(cluster)
+                .view()
+                .patch(ApiResource.DEPLOYMENTS, IstioInstaller.NAMESPACE, "istiod", patch);
     }
 }

@@ -106,10 +106,6 @@ public final class RealMemberClusters implements AutoCloseable {
         return new RealMemberClusters(options, helm, images);
     }
 
-    Helm helm() {
-        return helm;
-    }
-
     Path folder() {
         return folder;
     }
