@@ -7,7 +7,7 @@ data:
 apiVersion: v1
 kind: Service
 metadata: {name: db}
-spec: {selector: {app: db}, ports: [{port: 5432}]}
+spec: {selector: {app: db}, ports: [{name: tcp, port: 5432}]}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -28,4 +28,10 @@ spec:
         volumeMounts: [{name: data, mountPath: /var/lib/postgresql/data}]
         readinessProbe: {exec: {command: [pg_isready, -h, 127.0.0.1, -U, postgres]}, periodSeconds: 2, timeoutSeconds: 10}
   volumeClaimTemplates:
-  - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+  - metadata: {name: data}
+    spec:
+      accessModes: [ReadWriteOnce]
+      resources: {requests: {storage: 1Gi}}
+      {{- with .Values.storageClass }}
+      storageClassName: {{ . }}
+      {{- end }}

@@ -18,7 +18,7 @@ data:
 apiVersion: v1
 kind: Service
 metadata: {name: web}
-spec: {selector: {app: web}, ports: [{port: 8080}]}
+spec: {selector: {app: web}, ports: [{name: http, port: 8080}]}
 ---
 apiVersion: apps/v1
 kind: Deployment

@@ -8,6 +8,11 @@ import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.access.KafkaUsers;
 import io.qonnect.testbed.federation.Distribution;
+import io.qonnect.testbed.federation.IstioInstaller;
+import io.qonnect.testbed.federation.MeshLayout;
+import io.qonnect.testbed.federation.ObjectStore;
+import io.qonnect.testbed.images.DataImages;
+import io.qonnect.testbed.images.IstioImages;
 import io.qonnect.testbed.images.TestbedImages;
 import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.process.ChildProcess;
@@ -16,6 +21,7 @@ import io.qonnect.testbed.process.Folders;
 import io.qonnect.testbed.process.ParallelTaskRunner;
 import io.qonnect.testbed.process.PortAllocator;
 import io.qonnect.testbed.process.ServerLocation;
+import io.qonnect.testbed.real.KubernetesBinaries;
 import io.qonnect.testbed.real.LocalPathProvisioner;
 import io.qonnect.testbed.real.RealCluster;
 import io.qonnect.testbed.real.VirtualNodeNetwork;
@@ -26,6 +32,7 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,7 +54,7 @@ final class BareClusters implements AutoCloseable {
     private final InstalledArtifacts artifacts;
     private final VirtualNodeNetwork network;
     private final Map<String, RealCluster> clusters = new ConcurrentHashMap<>();
-    private final LocalPathProvisioner volumes;
+    private final List<LocalPathProvisioner> volumes = new ArrayList<>();
 
     BareClusters(Path folder, String... members) throws IOException {
         this.folder = folder;
@@ -64,7 +71,7 @@ final class BareClusters implements AutoCloseable {
         ParallelTaskRunner.run(Stream.concat(Stream.of(FIRST), Stream.of(members))
                 .<Runnable>map(name -> () -> start(name, name.equals(FIRST) ? ofFirst : ofMembers))
                 .toList());
-        volumes = LocalPathProvisioner.start(cluster(FIRST));
+        volumes.add(LocalPathProvisioner.start(cluster(FIRST)));
         Path home = Folders.create(folder.resolve("home"));
         Files.write(
                 Folders.create(home.resolve(".kube")).resolve("config"),
@@ -183,10 +190,40 @@ final class BareClusters implements AutoCloseable {
         });
     }
 
+    /** Installs Istio, with a network and an east-west gateway for each cluster. */
+    void startMesh(IstioImages images) {
+        IstioInstaller istio = new IstioInstaller(MeshLayout.gateways, images, folder.resolve("istio"));
+        ParallelTaskRunner.run(clusters.values().stream()
+                .<Runnable>map(cluster -> () -> istio.installIn(cluster))
+                .toList());
+    }
+
+    /** Returns the options with which a cluster joins the mesh. */
+    String meshOptions(String name) {
+        return " --connectivity istio --network " + name + " --gateway "
+                + IstioInstaller.eastWestAddress(cluster(name));
+    }
+
+    /** Gives all clusters volumes and the images for moves with data, and starts an object store beside them. */
+    ObjectStore startStore() {
+        List<Path> images = List.of(new DataImages(ProgressListener.SILENT).postgres(), artifacts.moverImage());
+        clusters.forEach((name, cluster) -> {
+            images.forEach(cluster::importImage);
+            if (!name.equals(FIRST)) {
+                volumes.add(LocalPathProvisioner.start(cluster));
+            }
+        });
+        return ObjectStore.start(KubernetesBinaries.findProgram("weed").orElseThrow(), folder.resolve("store"), core());
+    }
+
+    private ServerLocation core() {
+        return new ServerLocation(network.coreAddress(), network::inCore);
+    }
+
     @Override
     public void close() {
-        try (network;
-                volumes) {
+        try (network) {
+            volumes.forEach(LocalPathProvisioner::close);
             shell.run(kubectl(FIRST) + "get pods\n" + kubectl(FIRST)
                     + "logs -l app.kubernetes.io/instance=qonnect --prefix --tail 25 --ignore-errors");
         }
@@ -194,7 +231,6 @@ final class BareClusters implements AutoCloseable {
 
     /** Starts a Kafka with TLS and permissions beside the clusters. */
     Broker startBroker(KafkaUsers users) {
-        return Broker.start(
-                "broker", folder.resolve("broker"), users, new ServerLocation(network.coreAddress(), network::inCore));
+        return Broker.start("broker", folder.resolve("broker"), users, core());
     }
 }

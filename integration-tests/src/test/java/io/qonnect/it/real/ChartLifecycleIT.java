@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +30,7 @@ class ChartLifecycleIT {
     @Test
     void noWriteIsLostAndEachMigrationRunsOnce() throws IOException {
         shell("helm install guestbook " + CHART + " -n guestbook --create-namespace --set schema=2 --wait");
-        try (GuestbookClient client = new GuestbookClient(real.federation())) {
+        try (GuestbookClient client = GuestbookClient.toAnyPod(real.federation())) {
             List<String> pods = Operator.pods(real.federation(), NAME);
             adopt();
             edit("split: false", "split: true");
@@ -125,12 +124,7 @@ class ChartLifecycleIT {
     }
 
     private void assertServes(GuestbookClient client, String... migrations) {
-        int before = client.acknowledged().size();
-        real.await("further writes", () -> client.acknowledged().size() > before + 5);
-        Set<String> acknowledged = client.acknowledged();
-        assertThat(client.get("rows").orElseThrow().lines()).containsAll(acknowledged);
-        assertThat(client.get("migrations").orElseThrow().lines()).containsExactly(migrations);
-        assertThat(client.get("schema")).contains(migrations[migrations.length - 1]);
+        client.assertServes(migrations);
         UserShell.print("migrations " + List.of(migrations) + ", web in " + clusterOf("app=web") + ", db in "
                 + clusterOf("app=db"));
     }
