@@ -267,7 +267,7 @@
 - name: runs-not-awaited
   breaks: 'an old copy is stopped while a run of its CronJob goes on'
   foundBy: Once
-  seed: 4
+  seed: 6
   patches:
     - source: io/qonnect/planner/copies/facts/UnfinishedWork.java
       find: '? !replaced.contains(run.cronJob())'
@@ -678,7 +678,7 @@
   breaks: 'an agent accepts restored files that differ from the saved ones'
   scenario: data
   foundBy: Permit
-  seed: 42
+  seed: 51
   patches:
     - source: io/qonnect/agent/data/DataReceiver.java
       find: 'for (int i = 0; last && i < snapshots.size(); i++) {'
@@ -688,7 +688,7 @@
   breaks: 'an agent moves only the first two claims of a StatefulSet'
   scenario: data
   foundBy: Permit
-  seed: 6
+  seed: 9
   patches:
     - source: io/qonnect/agent/data/ClaimLayout.java
       find: '(0|[1-9][0-9]{0,8})'
@@ -740,7 +740,7 @@
   breaks: 'an agent lets pods start for a lead of an earlier release, which knows no data'
   scenario: data
   foundBy: Permit
-  seed: 54
+  seed: 22
   patches:
     - source: io/qonnect/agent/data/PermitKeeper.java
       find: 'DataRecord next = record;'
@@ -760,7 +760,7 @@
   breaks: 'the lead starts a component afresh while its home is cut off'
   scenario: data
   foundBy: OneWriter
-  seed: 4
+  seed: 25
   patches:
     - source: io/qonnect/planner/copies/rules/transfer/DataHomeRule.java
       find: 'Decision current = draft.input.current();'
@@ -802,7 +802,7 @@
   breaks: 'the lead lets a component that has never served leave its bound claims behind'
   scenario: data
   foundBy: Permit
-  seed: 40
+  seed: 547
   patches:
     - source: io/qonnect/planner/copies/rules/transfer/EmptyHomeRule.java
       find: 'observed.kept() == null'
