@@ -138,8 +138,8 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     }
 
     /**
-     * Creates and connects the producer of the next leadership term. A failure is only logged here, because the same
-     * failure will occur again when the term uses the producer.
+     * Creates and connects the producer of the next leadership term. A producer that cannot connect is discarded. It
+     * would go on trying, and after one refusal it never asks for a producer id again (KAFKA-20237).
      */
     private void prepare() {
         if (nextProducer != null) {
@@ -151,8 +151,7 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
             producer.partitionsFor(Topics.DECISIONS);
         } catch (KafkaException e) {
             LOG.warn("The producer of the decision log cannot connect. why={}", AuthFailureExplainer.explain(e));
-            if (nextProducer != null && AuthFailureExplainer.of(e).isPresent()) {
-                // discard the producer: once refused, it never requests a producer id again (KAFKA-20237)
+            if (nextProducer != null) {
                 nextProducer.close(Duration.ZERO);
                 nextProducer = null;
             }

@@ -1,0 +1,83 @@
+package io.qonnect.it.lead;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.qonnect.client.kafka.KafkaUserCreator;
+import io.qonnect.client.rights.KafkaAcls;
+import io.qonnect.connections.TimeoutProfile;
+import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.topic.Topics;
+import io.qonnect.routes.kafka.DecisionLogWriter;
+import io.qonnect.routes.kafka.KafkaSettings;
+import io.qonnect.routes.process.Mailbox;
+import io.qonnect.testbed.access.CertificateAuthority;
+import io.qonnect.testbed.access.KafkaUsers;
+import io.qonnect.testbed.kafka.Broker;
+import io.qonnect.testbed.kafka.FederationTopicInitializer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Starts in the order of {@code install}: first the lead, then the broker, and last the lead's Kafka user. */
+@Tag("slow")
+class LateKafkaUserIT {
+    private static final Duration SILENCE = Duration.ofSeconds(5);
+    private static final TopicPartition LOG = new TopicPartition(Topics.DECISIONS, 0);
+
+    @Test
+    void theFirstTermWritesItsDecision(@TempDir Path folder) {
+        KafkaUsers users = new KafkaUsers(
+                folder, CertificateAuthority.create("authority", folder.resolve("certificates")), List.of());
+        try (Broker broker = Broker.start("broker", folder.resolve("broker"), users)) {
+            FederationTopicInitializer.prepare(broker.access(), List.of());
+            KafkaUserCreator user = new KafkaUserCreator(
+                    broker.access(),
+                    "control",
+                    KafkaUserCreator.newPassword(),
+                    KafkaAcls.of(KafkaAcls.Role.control, ""));
+            KafkaSettings lead = new KafkaSettings(
+                    new KafkaConnectionSettings(broker.bootstrapServers(), user.settings()),
+                    "lead",
+                    SILENCE,
+                    TimeoutProfile.DEFAULT);
+            broker.terminate();
+
+            try (Admin admin = Admin.create(lead.admin());
+                    DecisionLogWriter log = new DecisionLogWriter(lead, new Mailbox(), admin)) {
+                assertThatThrownBy(() -> endOfLog(admin)).hasCauseInstanceOf(TimeoutException.class);
+                broker.restart();
+                await().untilAsserted(() ->
+                        assertThatThrownBy(() -> endOfLog(admin)).hasCauseInstanceOf(AuthenticationException.class));
+                user.create();
+                await().ignoreExceptionsInstanceOf(ExecutionException.class).until(() -> endOfLog(admin) == 0);
+
+                log.beginTerm(1);
+                log.append(Decision.barrier(new Stamp(1, 0), "term", "qonnect", Instant.EPOCH, "lead"), null);
+
+                await().untilAsserted(() -> assertThat(endOfLog(admin)).isOne());
+            }
+        }
+    }
+
+    private static long endOfLog(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.listOffsets(Map.of(LOG, OffsetSpec.latest()))
+                .partitionResult(LOG)
+                .get()
+                .offset();
+    }
+}
