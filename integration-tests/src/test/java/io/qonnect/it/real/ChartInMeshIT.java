@@ -35,8 +35,11 @@ class ChartInMeshIT {
     private static final String HOST = "guestbook.example.org";
     private static final String WAIT = " --wait --timeout 8m";
     private static final String CLASS = """
-            {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: %s},
-             provisioner: testbed.qonnect.io/local-path, volumeBindingMode: WaitForFirstConsumer}
+            apiVersion: storage.k8s.io/v1
+            kind: StorageClass
+            metadata: {name: %s}
+            provisioner: testbed.qonnect.io/local-path
+            volumeBindingMode: WaitForFirstConsumer
             """;
     private static final String APPLICATION = """
             apiVersion: qonnect.io/v1alpha1
