@@ -15,16 +15,21 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** Writes changes to their topics through one producer, which is created with the first change. Thread safe. */
+/**
+ * Writes changes to their topics. A producer is kept only once Kafka has confirmed one of its records, because a producer
+ * whose first request was refused never recovers (KAFKA-20237). Thread safe.
+ */
 public class KafkaChangeWriter implements UserChangeWriter, AutoCloseable {
     private final KafkaConnectionSettings kafka;
     private final Supplier<RecordSender> newSender;
-    private @Nullable RecordSender sender;
+    private final AtomicReference<@Nullable RecordSender> confirmed = new AtomicReference<>();
 
     public KafkaChangeWriter(KafkaConnectionSettings kafka, Supplier<RecordSender> newSender) {
         this.kafka = kafka;
@@ -43,8 +48,10 @@ public class KafkaChangeWriter implements UserChangeWriter, AutoCloseable {
 
     @Override
     public long cluster(String name, UnaryOperator<ClusterRegistration> change, @Nullable String author) {
-        return write(
-                name, ChangeHeaders.by(author), () -> RegistrationWriter.change(kafka, sender(), name, change, author));
+        return send(
+                name,
+                ChangeHeaders.by(author),
+                sender -> RegistrationWriter.change(kafka, sender, name, change, author));
     }
 
     @Override
@@ -66,16 +73,24 @@ public class KafkaChangeWriter implements UserChangeWriter, AutoCloseable {
 
     @Override
     public long registration(String name, byte @Nullable [] value) {
-        return write(name, ChangeHeaders.NONE, () -> sender().send(Topics.CLUSTERS, RecordSender.CLUSTER, name, value));
+        return send(
+                name, ChangeHeaders.NONE, sender -> sender.send(Topics.CLUSTERS, RecordSender.CLUSTER, name, value));
     }
 
     @Override
     public long reading(String source, byte[] value) {
-        return write(source, ChangeHeaders.NONE, () -> sender().send(Topics.READINGS, Reading.TYPE, source, value));
+        return send(source, ChangeHeaders.NONE, sender -> sender.send(Topics.READINGS, Reading.TYPE, source, value));
     }
 
     private long send(String topic, String type, String key, byte @Nullable [] value, ChangeHeaders headers) {
-        return write(key, headers, () -> sender().send(topic, type, key, value, headers));
+        return send(key, headers, sender -> sender.send(topic, type, key, value, headers));
+    }
+
+    private long send(String key, ChangeHeaders headers, Function<RecordSender, RecordMetadata> change) {
+        return write(key, headers, () -> {
+            RecordSender sender = confirmed.get();
+            return sender == null ? sendWithNewProducer(change) : change.apply(sender);
+        });
     }
 
     /** Sends one change, and returns its offset. A subclass may log the change, or reword its failure. */
@@ -83,15 +98,22 @@ public class KafkaChangeWriter implements UserChangeWriter, AutoCloseable {
         return send.get().offset();
     }
 
-    private synchronized RecordSender sender() {
-        if (sender == null) {
-            sender = newSender.get();
+    private RecordMetadata sendWithNewProducer(Function<RecordSender, RecordMetadata> change) {
+        RecordSender sender = newSender.get();
+        boolean isKept = false;
+        try {
+            RecordMetadata at = change.apply(sender);
+            isKept = confirmed.compareAndSet(null, sender);
+            return at;
+        } finally {
+            if (!isKept) {
+                sender.close();
+            }
         }
-        return sender;
     }
 
     @Override
-    public synchronized void close() {
-        Optional.ofNullable(sender).ifPresent(RecordSender::close);
+    public void close() {
+        Optional.ofNullable(confirmed.get()).ifPresent(RecordSender::close);
     }
 }

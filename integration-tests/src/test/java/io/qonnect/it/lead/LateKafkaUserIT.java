@@ -8,8 +8,12 @@ import io.qonnect.client.kafka.KafkaUserCreator;
 import io.qonnect.client.rights.KafkaAcls;
 import io.qonnect.connections.TimeoutProfile;
 import io.qonnect.connections.kafka.KafkaConnectionSettings;
+import io.qonnect.gateway.api.ApiError;
+import io.qonnect.gateway.kafka.KafkaUserChangeWriter;
 import io.qonnect.kb.decision.Decision;
+import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
+import io.qonnect.kb.record.ChangeHeaders;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.routes.kafka.DecisionLogWriter;
 import io.qonnect.routes.kafka.KafkaSettings;
@@ -23,54 +27,80 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts in the order of {@code install}: first the lead, then the broker, and last the lead's Kafka user. */
+/** Starts in the order of {@code install}: first the processes, then the broker, and last their Kafka users. */
 @Tag("slow")
 class LateKafkaUserIT {
     private static final Duration SILENCE = Duration.ofSeconds(5);
     private static final TopicPartition LOG = new TopicPartition(Topics.DECISIONS, 0);
 
+    private static Broker broker;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        CertificateAuthority authority = CertificateAuthority.create("authority", folder.resolve("certificates"));
+        broker = Broker.start("broker", folder.resolve("broker"), new KafkaUsers(folder, authority, List.of()));
+        FederationTopicInitializer.prepare(broker.access(), List.of());
+    }
+
+    @AfterAll
+    static void stop() {
+        broker.close();
+    }
+
+    private static KafkaUserCreator user(KafkaAcls.Role role) {
+        return new KafkaUserCreator(
+                broker.access(), role.name(), KafkaUserCreator.newPassword(), KafkaAcls.of(role, ""));
+    }
+
+    private static KafkaConnectionSettings accessOf(KafkaUserCreator user) {
+        return new KafkaConnectionSettings(broker.bootstrapServers(), user.settings());
+    }
+
     @Test
-    void theFirstTermWritesItsDecision(@TempDir Path folder) {
-        KafkaUsers users = new KafkaUsers(
-                folder, CertificateAuthority.create("authority", folder.resolve("certificates")), List.of());
-        try (Broker broker = Broker.start("broker", folder.resolve("broker"), users)) {
-            FederationTopicInitializer.prepare(broker.access(), List.of());
-            KafkaUserCreator user = new KafkaUserCreator(
-                    broker.access(),
-                    "control",
-                    KafkaUserCreator.newPassword(),
-                    KafkaAcls.of(KafkaAcls.Role.control, ""));
-            KafkaSettings lead = new KafkaSettings(
-                    new KafkaConnectionSettings(broker.bootstrapServers(), user.settings()),
-                    "lead",
-                    SILENCE,
-                    TimeoutProfile.DEFAULT);
-            broker.terminate();
+    void theFirstTermOfALeadWritesItsDecision() {
+        KafkaUserCreator user = user(KafkaAcls.Role.control);
+        KafkaSettings lead = new KafkaSettings(accessOf(user), "lead", SILENCE, TimeoutProfile.DEFAULT);
+        broker.terminate();
 
-            try (Admin admin = Admin.create(lead.admin());
-                    DecisionLogWriter log = new DecisionLogWriter(lead, new Mailbox(), admin)) {
-                assertThatThrownBy(() -> endOfLog(admin)).hasCauseInstanceOf(TimeoutException.class);
-                broker.restart();
-                await().untilAsserted(() ->
-                        assertThatThrownBy(() -> endOfLog(admin)).hasCauseInstanceOf(AuthenticationException.class));
-                user.create();
-                await().ignoreExceptionsInstanceOf(ExecutionException.class).until(() -> endOfLog(admin) == 0);
+        try (Admin admin = Admin.create(lead.admin());
+                DecisionLogWriter log = new DecisionLogWriter(lead, new Mailbox(), admin)) {
+            assertThatThrownBy(() -> endOfLog(admin)).hasCauseInstanceOf(TimeoutException.class);
+            broker.restart();
+            await().untilAsserted(() ->
+                    assertThatThrownBy(() -> endOfLog(admin)).hasCauseInstanceOf(AuthenticationException.class));
+            user.create();
+            await().ignoreExceptionsInstanceOf(ExecutionException.class).until(() -> endOfLog(admin) == 0);
 
-                log.beginTerm(1);
-                log.append(Decision.barrier(new Stamp(1, 0), "term", "qonnect", Instant.EPOCH, "lead"), null);
+            log.beginTerm(1);
+            log.append(Decision.barrier(new Stamp(1, 0), "term", "qonnect", Instant.EPOCH, "lead"), null);
 
-                await().untilAsserted(() -> assertThat(endOfLog(admin)).isOne());
-            }
+            await().untilAsserted(() -> assertThat(endOfLog(admin)).isOne());
+        }
+    }
+
+    @Test
+    void aGatewayWritesAfterItsFirstChangeWasRefused() {
+        KafkaUserCreator user = user(KafkaAcls.Role.gateway);
+        try (KafkaUserChangeWriter gateway = new KafkaUserChangeWriter(accessOf(user))) {
+            Callable<Long> deletion = () -> gateway.spec(AppKey.parse("shop"), null, ChangeHeaders.NONE);
+            assertThatThrownBy(deletion::call).isInstanceOf(ApiError.class);
+
+            user.create();
+
+            await().ignoreExceptionsInstanceOf(ApiError.class).until(deletion, offset -> offset == 0);
         }
     }
 
