@@ -4,6 +4,7 @@ import io.qonnect.client.RequestFailed;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.name.Stamp;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,12 +28,14 @@ public final class RestorePreconditions {
         if (!silent.isEmpty()) {
             open.add("waiting for Streams and the agents of " + String.join(", ", silent));
         }
-        long cited = view.highestReferencedStamp().stamp().epoch();
+        Stamp obeyed = view.highestReferencedStamp().stamp();
+        Stamp newest = view.decisionState().last();
         if (view.terms().isEmpty()) {
             open.add("waiting for a lead");
-        } else if (view.decisionState().epoch() < cited) {
-            open.add("the lead has epoch " + view.decisionState().epoch() + ", and agents follow only " + cited
-                    + " or higher: etcd is new too, so run adopt-etcd");
+        } else if (obeyed.isAbove(newest)) {
+            open.add(
+                    "the lead is at decision " + newest.text() + ", and agents follow only those after " + obeyed.text()
+                            + ". If this lasts, etcd is new too, so run adopt-etcd (docs/tasks/restore.md#etcd-is-lost)");
         }
         return open;
     }
