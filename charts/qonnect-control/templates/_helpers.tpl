@@ -45,9 +45,8 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{/* Pod settings shared by all processes. Takes the root and the component. */}}
 {{- define "qonnect-control.pod" -}}
 {{- $selector := dict "app.kubernetes.io/component" .component "app.kubernetes.io/instance" .root.Release.Name }}
-{{- with include "qonnect-control.account" . }}
-serviceAccountName: {{ . }}
-{{- end }}
+{{- /* Kubernetes refills a removed name from the deprecated field serviceAccount, although that account is deleted. */}}
+serviceAccountName: {{ include "qonnect-control.account" . | default "default" }}
 {{- with .root.Values }}
 # only a gateway and the Job that makes keys talk to Kubernetes, with a token that they mount themselves
 automountServiceAccountToken: false

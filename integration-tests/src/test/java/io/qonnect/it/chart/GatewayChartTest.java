@@ -137,7 +137,10 @@ class GatewayChartTest {
                 .containsEntry("QONNECT_GATEWAY_OIDC_MAX_SESSION", "12h")
                 .containsKey("QONNECT_GATEWAY_OIDC_PROXY")
                 .containsEntry("QONNECT_GATEWAY_TRUSTED_PROXIES", "10.244.0.0/16,fd00::/8");
-        assertThat(pod.spec().toString()).doesNotContain("serviceAccountName", "serviceAccountToken");
+        assertThat(pod.spec().toString()).doesNotContain("serviceAccountToken");
+        assertThat(pod.spec().path("serviceAccountName").asText())
+                .as("without a name, an upgrade keeps the account that the other login had")
+                .isEqualTo("default");
         assertThat(render(OIDC, "gateway.oidc.publicClient=true").toString()).doesNotContain("client-secret");
     }
 
