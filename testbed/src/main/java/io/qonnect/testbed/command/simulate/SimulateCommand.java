@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         })
 public final class SimulateCommand extends TestbedCommand.Simulate {
     private static final int MAX_THREADS = 256;
-    private static final int MUTANT_SEEDS = 500;
+    private static final int MUTANT_SEEDS = 600;
 
     enum Kind {
         faults,
@@ -90,7 +90,7 @@ public final class SimulateCommand extends TestbedCommand.Simulate {
             paramLabel = "NAME",
             description =
                     "Plant known bugs into the cores, one at a time (all, or those named), and say which seed finds each;"
-                            + " 500 seeds each when no range is given. Exit code 1: one is not found.")
+                            + " 600 seeds each when no range is given. Exit code 1: one is not found.")
     @Nullable
     List<String> mutants;
 
