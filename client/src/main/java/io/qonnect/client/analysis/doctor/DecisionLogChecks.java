@@ -36,11 +36,13 @@ final class DecisionLogChecks {
         FederationView.ReferencedStamp cited = snapshot.cited();
         Stamp end = snapshot.view().decisionState().last();
         if (cited.stamp().isAbove(end)) {
+            String systemId = snapshot.view().decisionState().systemId().orElse("SYSTEM-ID");
             findings.add(Finding.problem(
                             Area.log,
                             "The newest decisions are missing from Kafka, so a lead that starts may place applications a second time.",
-                            "Keep the leads stopped and bring the log back; a lead that starts on it knows nothing of what"
-                                    + " is missing.",
+                            "If Kafka and etcd are both new, run `"
+                                    + snapshot.commands().of("adopt-etcd " + systemId + " --etcd URL")
+                                    + "` before you restore or publish. Otherwise stop the leads, and bring the decisions back from a replica or a backup.",
                             RunbookEntry.LOG_BEHIND)
                     .withDetail("The log of decisions ends at " + end.text() + ", but " + cited.by() + " cites "
                             + cited.stamp().text() + ": the log lost its end, or was replaced."));

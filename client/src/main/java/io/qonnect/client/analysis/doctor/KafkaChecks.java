@@ -133,6 +133,9 @@ final class KafkaChecks {
     }
 
     private static String remedy(TopicFinding what, List<String> where) {
+        if (what.setting().equals(TopicCheck.REPLICATION_FACTOR)) {
+            return "Take backups regularly. To survive a lost disk, use a Kafka with three brokers.";
+        }
         if (what.severity() == TopicFinding.Severity.Warning) {
             return "Set it before anything depends on it.";
         }

@@ -106,6 +106,19 @@ class DiagnosisTest {
     }
 
     @Test
+    void advisesMoreBrokersForTooFewReplicas() {
+        fixture.partsWereStartedByOthers();
+        fixture.topicIs(new TopicFinding(Severity.Warning, "topic a", "replication.factor", "1", "3"));
+        assertThat(advice()).singleElement().asString().contains("Take backups", "three brokers");
+    }
+
+    @Test
+    void advisesAdoptionWhenAgentsObeyAnEarlierInstallation() {
+        fixture.report(new Stamp(5, 9), CopyCondition.Available, null);
+        assertThat(advice()).singleElement().asString().contains("If Kafka and etcd are both new", "adopt-etcd s ");
+    }
+
+    @Test
     void findsLogThatLostItsEnd() {
         fixture.report(new Stamp(7, 9), CopyCondition.Available, null);
         assertThat(fixture.complaints())
