@@ -1,17 +1,20 @@
 package io.qonnect.client.install;
 
 import io.qonnect.client.SuggestedCommandFormatter;
+import io.qonnect.client.changes.input.ConnectivityHints;
 import io.qonnect.kb.cluster.ClusterProfile;
 import io.qonnect.kb.cluster.ClusterRegistration;
 import io.qonnect.kb.cluster.Fact;
 import io.qonnect.kb.cluster.Metric;
 import io.qonnect.kb.cluster.NodePool;
 import io.qonnect.kb.cluster.NodePriceKey;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Says what a new member still lacks, each with the command that adds it. */
 public final class SetupHints {
@@ -19,8 +22,13 @@ public final class SetupHints {
 
     /** Returns the lines to print. {@code again} is the command that has installed the member, which also changes its chart. */
     public static List<String> of(
-            ClusterRegistration member, ClusterProfile profile, SuggestedCommandFormatter commands, String again) {
+            ClusterRegistration member,
+            ClusterProfile profile,
+            @Nullable ServedApi api,
+            SuggestedCommandFormatter commands,
+            String again) {
         List<String> lines = new ArrayList<>();
+        ConnectivityHints.definitions(member.connectivityOrNone(), api).ifPresent(lines::add);
 
         List<NodePool> pools = profile.pools().isEmpty() ? List.of(NodePool.ofAllNodes(profile)) : profile.pools();
         boolean hasOnePrice = hasPrice(profile.facts()) && pools.stream().noneMatch(pool -> hasPrice(pool.facts()));

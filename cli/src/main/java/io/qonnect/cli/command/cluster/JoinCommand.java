@@ -112,7 +112,7 @@ public final class JoinCommand extends BaseCommand {
                             registration.connectivityOrNone().effectiveDriver())
                     .forEach(console()::message);
         }
-        ConnectivityHints.definitions(registration.connectivityOrNone()).ifPresent(console()::message);
+        ConnectivityHints.definitions(registration.connectivityOrNone(), null).ifPresent(console()::message);
         plan.warnings().forEach(console()::message);
         console().suggestNext("get clusters " + name + " -w");
         return ExitCode.OK;

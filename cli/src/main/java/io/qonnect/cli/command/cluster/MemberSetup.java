@@ -7,7 +7,6 @@ import io.qonnect.cli.console.Console;
 import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.changes.ChangeContext;
 import io.qonnect.client.changes.input.ClusterRegistrationEditor;
-import io.qonnect.client.changes.input.ConnectivityHints;
 import io.qonnect.client.changes.operation.JoinCluster;
 import io.qonnect.client.changes.operation.SetCluster;
 import io.qonnect.client.install.ChartValues;
@@ -80,7 +79,8 @@ record MemberSetup(String name, Map<String, String> changes, Console console) {
             ClusterProfile profile = view.profiles().get(name);
             return profile != null && profile.registered() && profile.ready()
                     ? OperationProgress.of(
-                            OperationProgress.Outcome.Done, SetupHints.of(member, profile, commands, again))
+                            OperationProgress.Outcome.Done,
+                            SetupHints.of(member, profile, view.servedApi(name).orElse(null), commands, again))
                     : OperationProgress.of(
                             OperationProgress.Outcome.Waiting,
                             List.of(name + " is not ready: "
@@ -89,7 +89,6 @@ record MemberSetup(String name, Map<String, String> changes, Console console) {
                                             .orElse("Streams has not seen it yet")));
         });
         console.data(name + " is Ready.");
-        ConnectivityHints.definitions(member.connectivityOrNone()).ifPresent(console::message);
         end.sentences().forEach(console::message);
     }
 }

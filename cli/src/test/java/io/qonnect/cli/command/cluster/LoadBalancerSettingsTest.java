@@ -74,16 +74,16 @@ class LoadBalancerSettingsTest {
 
     @Test
     void joinNamesTheDefinitionsThatIstioDoesNotInstall() {
-        assertThat(ConnectivityHints.definitions(join("--connectivity istio").connectivityOrNone()))
+        assertThat(ConnectivityHints.definitions(join("--connectivity istio").connectivityOrNone(), null))
                 .get()
                 .asString()
                 .contains("the Gateway API");
         assertThat(ConnectivityHints.definitions(
-                        join("--connectivity istio-multicluster").connectivityOrNone()))
+                        join("--connectivity istio-multicluster").connectivityOrNone(), null))
                 .get()
                 .asString()
                 .contains("ServiceExport");
-        assertThat(ConnectivityHints.definitions(join("--expose nodes").connectivityOrNone()))
+        assertThat(ConnectivityHints.definitions(join("--expose nodes").connectivityOrNone(), null))
                 .isEmpty();
     }
 }

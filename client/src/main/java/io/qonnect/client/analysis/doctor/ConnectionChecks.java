@@ -9,7 +9,6 @@ import io.qonnect.client.status.calls.ServiceCallLister;
 import io.qonnect.client.store.FederationView;
 import io.qonnect.client.text.DisplayFormatter;
 import io.qonnect.kb.cluster.ClusterRegistration;
-import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.ConnectivityDriverType;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.ProbePeers;
@@ -119,7 +118,8 @@ final class ConnectionChecks {
                 .anyMatch(to -> ConnectivityDrivers.pathBetween(cluster, to).equals(Optional.of(NetworkPath.GATEWAY)));
         view.servedApi(cluster.cluster())
                 .ifPresent(api -> cluster.driver().kinds().stream()
-                        .filter(kind -> (kind != LinkObjectKind.GATEWAY || crosses) && !serves(api, kind))
+                        .filter(kind ->
+                                (kind != LinkObjectKind.GATEWAY || crosses) && !ConnectivityHints.serves(api, kind))
                         .forEach(kind -> kind.definedBy()
                                 .ifPresent(source -> findings.add(problem(
                                         cluster.cluster() + " has the driver "
@@ -127,11 +127,6 @@ final class ConnectionChecks {
                                                 + kind.apiVersion() + ".",
                                         "Install its definition from " + source + ".",
                                         cluster)))));
-    }
-
-    private static boolean serves(ServedApi api, LinkObjectKind kind) {
-        return api.kinds().getOrDefault(kind.apiVersion(), List.of()).contains(kind.kind())
-                || (kind == LinkObjectKind.SERVICE_EXPORT && serves(api, LinkObjectKind.GKE_SERVICE_EXPORT));
     }
 
     private void checkBalancers(ClusterRegistration cluster) {

@@ -4,8 +4,10 @@ import io.qonnect.client.SuggestedCommandFormatter;
 import io.qonnect.client.reason.Warning;
 import io.qonnect.client.reason.WarningCode;
 import io.qonnect.kb.cluster.ClusterRegistration;
+import io.qonnect.kb.cluster.ServedApi;
 import io.qonnect.kb.link.Connectivity;
 import io.qonnect.kb.link.ConnectivityDriverType;
+import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.LoadBalancerSettings;
 import io.qonnect.kb.link.ServiceExposureMode;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Advice on the connectivity settings of a cluster, shared by {@code join}, {@code set} and {@code doctor}. */
 public final class ConnectivityHints {
@@ -56,17 +59,26 @@ public final class ConnectivityHints {
     }
 
     /**
-     * Returns a sentence that names the custom resource definitions that must be installed for a driver; empty =
-     * Kubernetes and Istio provide all kinds that the driver needs.
+     * Returns a sentence that names the custom resource definitions that must be installed for a driver; empty = none
+     * is missing.
+     *
+     * @param api what the cluster serves; null = its agent has not reported yet
      */
-    public static Optional<String> definitions(Connectivity declared) {
+    public static Optional<String> definitions(Connectivity declared, @Nullable ServedApi api) {
         ConnectivityDriverType driver = declared.effectiveDriver();
         List<String> needed = driver.kinds().stream()
+                .filter(kind -> api == null || !serves(api, kind))
                 .flatMap(kind -> kind.definedBy().map(source -> kind.kind() + " from " + source).stream())
                 .toList();
         return needed.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The driver " + driver.id() + " needs the definition of " + String.join(" and ", needed)
                         + " in the cluster; see docs/reference/networking.md#drivers.");
+    }
+
+    /** Returns whether a cluster serves a kind that a driver writes. GKE has its own kind in place of ServiceExport. */
+    public static boolean serves(ServedApi api, LinkObjectKind kind) {
+        return api.serves(kind.apiVersion(), kind.kind())
+                || (kind == LinkObjectKind.SERVICE_EXPORT && serves(api, LinkObjectKind.GKE_SERVICE_EXPORT));
     }
 }
