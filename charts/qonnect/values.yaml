@@ -49,7 +49,7 @@ kafka:
   nodeSelector: {}
   tolerations: []
   podLabels: {}
-  # A service account that exists. Empty: default.
+  # A service account that exists. To take one away, write default: an empty value keeps it.
   serviceAccountName: ""
   # Its heap takes 512 MiB.
   resources: {requests: {cpu: 200m, memory: 768Mi}, limits: {memory: 1Gi}}
@@ -84,7 +84,7 @@ etcd:
   nodeSelector: {}
   tolerations: []
   podLabels: {}
-  # A service account that exists. Empty: default.
+  # A service account that exists. To take one away, write default: an empty value keeps it.
   serviceAccountName: ""
   # It holds one lease and two keys.
   resources: {requests: {cpu: 50m, memory: 64Mi}, limits: {memory: 256Mi}}

@@ -66,8 +66,9 @@ final class OidcLogin implements Login {
                 () -> ProviderMetadata.fetch(http, settings.issuer())
                         .map(metadata -> new OidcProvider(vertx, settings, http, metadata, log, clock))
                         .onFailure(failed -> LOG.error(
-                                "The OpenID provider cannot be used; nobody can log in until it answers. Check {} issuer={} cause={}",
+                                "The OpenID provider cannot be used; nobody can log in until it answers. Check {}, and {} if your own authority has signed its certificate issuer={} cause={}",
                                 OidcSettings.ISSUER,
+                                OidcSettings.CA,
                                 settings.issuer(),
                                 failed.toString())));
         renewals = Caffeine.newBuilder()
