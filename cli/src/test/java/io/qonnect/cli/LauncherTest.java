@@ -263,6 +263,18 @@ class LauncherTest {
     }
 
     @Test
+    void runsAsInTheManualFromTheFolderOfARelease() throws Exception {
+        install("java 17");
+        Path release = Files.createDirectories(folder.resolve("release"));
+        Path launcher = Files.move(root.resolve("qonnect"), release.resolve("qonnect"));
+        Path jar = Files.createDirectories(release.resolve("libexec/lib")).resolveSibling("cli-1.jar");
+        Files.writeString(jar, "a release");
+        environment = Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString());
+
+        assertThat(run(launcher, 0, "get", "apps")).contains("release/libexec/cli-1.jar");
+    }
+
+    @Test
     void listsClassesAgainAfterAnUpgradeInPlace() throws Exception {
         install("java 17");
         Path launcher = Files.move(root.resolve("qonnect"), bin.resolve("qonnect"));
