@@ -73,6 +73,7 @@ spec:
         selector: {app: backend}
         ports: [{port: 80}]
   rollout: {waves: [1, "50%"], soak: 10s, onFailure: Rollback}   # in production, soak for minutes
+  startDeadline: 1m   # a copy that still crashes then has failed. Pulling its image does not count
   qos:
     algorithm: Proportional
     weights: {energy: 1}

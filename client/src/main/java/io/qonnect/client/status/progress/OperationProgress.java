@@ -147,13 +147,16 @@ public record OperationProgress(
 
     /** Returns this progress while the waves of a roll-out go on. */
     private OperationProgress during(RolloutStatus rollout) {
+        String advice = help == null
+                ? null
+                : help + StartFailureHints.consequence(rollout).map(" "::concat).orElse("");
         return new OperationProgress(
                 Outcome.Waiting,
                 Stream.concat(
                                 Stream.of("roll-out: " + rollout.describe()),
                                 outcome == Outcome.Done ? Stream.empty() : sentences.stream())
                         .toList(),
-                rollout.command() == null ? help : "To go on now: " + rollout.command());
+                rollout.command() == null ? advice : "To go on now: " + rollout.command());
     }
 
     private static OperationProgress ofComponents(

@@ -2,7 +2,10 @@ package io.qonnect.client.status.progress;
 
 import io.qonnect.client.status.component.ComponentStatus;
 import io.qonnect.client.status.component.ComponentStatus.CopyStatus;
+import io.qonnect.client.status.component.RolloutStatus;
+import io.qonnect.kb.application.RolloutSpec;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Gives advice for a component copy that will not start without manual action. */
@@ -20,6 +23,17 @@ public final class StartFailureHints {
                 .findFirst()
                 .map(StartFailureHints::advice)
                 .orElse(null);
+    }
+
+    /** Returns what a roll-out does about a copy that does not start; empty = the version does not go in waves. */
+    public static Optional<String> consequence(RolloutStatus rollout) {
+        return Optional.ofNullable(rollout.onFailure())
+                .filter(any -> rollout.wave() > 0 && !rollout.isStalled())
+                .map(onFailure ->
+                        "A copy fails at its startDeadline, by default after 10 minutes. If its wave then fails, "
+                                + (onFailure == RolloutSpec.OnFailure.Rollback
+                                        ? "the version is rolled back."
+                                        : "the roll-out halts."));
     }
 
     private static String advice(CopyStatus copy) {

@@ -57,6 +57,7 @@ public final class LedFleet {
     private long offset;
     private long generation;
     private long badGeneration = -1;
+    private CopyCondition crashCondition = CopyCondition.Failed;
     private UnaryOperator<ComponentSpec> edit = UnaryOperator.identity();
 
     public LedFleet(int clusters) {
@@ -100,6 +101,12 @@ public final class LedFleet {
     /** Lets every copy crash that gets the version which was published last. */
     public LedFleet breakVersion() {
         badGeneration = generation;
+        return this;
+    }
+
+    /** Lets crashing copies report that they progress, as agents do while the kubelet restarts a container. */
+    public LedFleet retryingCrashes() {
+        crashCondition = CopyCondition.Progressing;
         return this;
     }
 
@@ -164,7 +171,7 @@ public final class LedFleet {
                     .podsScheduled(true)
                     .build();
         } else if (crashing.contains(copy.cluster()) || copy.generation() == badGeneration) {
-            report = ComponentReport.builder(key, copy.stamp(), copy.generation(), CopyCondition.Failed)
+            report = ComponentReport.builder(key, copy.stamp(), copy.generation(), crashCondition)
                     .podsScheduled(true)
                     .wantedReplicas(copy.replicas())
                     .reason("CrashLoopBackOff")

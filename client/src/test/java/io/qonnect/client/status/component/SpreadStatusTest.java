@@ -242,6 +242,23 @@ class SpreadStatusTest {
         assertThat(fleet.events(event)).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Rollback, is rolled back", "Pause, halts"})
+    void aCrashingCanarySaysWhatFollowsAtItsDeadline(RolloutSpec.OnFailure onFailure, String follows) {
+        LedFleet fleet = new LedFleet(6)
+                .editing(till -> till.withStartDeadline(20))
+                .publish(ALL, 1, waves(onFailure))
+                .settle()
+                .publish(ALL, 2, waves(onFailure));
+        assertThat(fleet.progress().help()).isNull();
+
+        fleet.breakVersion().retryingCrashes().run(5);
+        assertThat(fleet.progress().outcome()).isEqualTo(Outcome.Waiting);
+        assertThat(fleet.progress().help()).contains("startDeadline", follows);
+
+        assertThat(fleet.run(30).progress().outcome()).isEqualTo(Outcome.LeftAlone);
+    }
+
     @Test
     void aListKeepsTheTroubledSitesAndTheOneThatIsAskedFor() {
         ComponentStatus till = new LedFleet(30)
