@@ -533,8 +533,8 @@ public enum WarningCode {
     NOTHING_TO_KEEP(
             Form.WARNING,
             RunbookEntry.GENERATED_VALUES,
-            "--keep-from has no effect, because no value is known to be generated.",
-            "QONNECT finds such values only in a chart that -f names."),
+            "--keep-from has no effect, because no generated value was found.",
+            "If you publish a chart, it has none. In rendered manifests, QONNECT cannot find them."),
     SEALED_NOT_COMPARED(
             Form.NOTE,
             RunbookEntry.NOT_CHECKED,
