@@ -41,19 +41,72 @@ class RestoreIT {
      */
     @Test
     void lossOfKafkaAndEtcdRestartsNoPod() throws IOException {
+        afterLossOfKafkaAndEtcd((federation, operator, before) -> {
+            String backup = before.backup().toString();
+            assertThat(operator.attempt("backup").code())
+                    .as("a backup of the empty Kafka")
+                    .isEqualTo(ExitCode.NOT_ACCEPTED);
+            eventually(() -> assertThat(operator.attempt("restore", "-f", backup, "--timeout", "2s")
+                            .err())
+                    .contains("run adopt-etcd"));
+            assertThat(operator.get("apps")).isEmpty();
+            operator.awaitClusters(2);
+            operator.run("adopt-etcd", "qonnect", "--etcd", federation.etcdEndpoints());
+
+            assertThat(operator.run("restore", "-f", backup)).contains("2 of 2 applications published");
+            eventually(() -> assertThat(places(operator)).isEqualTo(before.places()));
+            assertThat(Operator.pods(federation, null)).hasSize(2).isEqualTo(before.pods());
+            assertThat(operator.run("restore", "-f", backup)).contains("0 of 2 applications published");
+        });
+    }
+
+    /** Follows the runbook's entry LogBehind, for a user who has published from files instead of restoring. */
+    @Test
+    void publishingBeforeTheAdoptionOfEtcdCanBeRepaired() throws IOException {
+        afterLossOfKafkaAndEtcd((federation, operator, before) -> {
+            federation
+                    .clusters()
+                    .forEach(cluster -> operator.run(
+                            "join", cluster.name(), "--tier", cluster.tier().name()));
+            operator.awaitClusters(2);
+            String name = "not-in-" + federation.clusters().get(0).name();
+            Path file = folder.resolve(name + ".yaml");
+            operator.run("publish", "-f", file.toString());
+            eventually(() -> assertThat(places(operator)).anyMatch(place -> !place.endsWith("Pending")));
+            assertThat(operator.attempt("doctor").out()).contains("adopt-etcd");
+
+            operator.run("adopt-etcd", "qonnect", "--etcd", federation.etcdEndpoints());
+            Files.writeString(file, Files.readString(file).replace("nginx:1.29", "nginx:1.30"));
+            operator.run("publish", "-f", file.toString(), "--wait", "--timeout", "3m");
+
+            assertThat(places(operator)).singleElement().asString().endsWith("Serving");
+            assertThat(operator.attempt("doctor").out()).doesNotContain("adopt-etcd");
+        });
+    }
+
+    /** What the federation ran before the loss. */
+    private record StateBefore(Path backup, List<String> places, List<String> pods) {}
+
+    private interface Recovery {
+        void run(Federation federation, Operator operator, StateBefore before) throws IOException;
+    }
+
+    /** Runs two applications, replaces Kafka and etcd by empty ones, restarts all processes, and runs the recovery. */
+    private void afterLossOfKafkaAndEtcd(Recovery recovery) throws IOException {
         try (Broker first = Broker.start("first", folder.resolve("first"), false);
                 Federation federation = Federation.start(
                         Operator.simulated(folder, 2),
                         Map.of(KafkaConnectionSettings.SERVERS, first.bootstrapServers()),
                         Distribution.find(),
                         ProgressListener.SILENT)) {
-            Operator before = new Operator(first.bootstrapServers());
-            before.awaitClusters(2);
+            Operator operator = new Operator(first.bootstrapServers());
+            operator.awaitClusters(2);
             raiseEpoch(federation);
-            publishToEachCluster(before, federation);
-            List<String> pods = Operator.pods(federation, null);
-            List<String> places = places(before);
-            Path backup = Files.writeString(folder.resolve("backup.jsonl"), before.run("backup"));
+            publishToEachCluster(operator, federation);
+            StateBefore before = new StateBefore(
+                    Files.writeString(folder.resolve("backup.jsonl"), operator.run("backup")),
+                    places(operator),
+                    Operator.pods(federation, null));
 
             first.kill();
             List<String> processes = federation.productNames();
@@ -61,23 +114,8 @@ class RestoreIT {
             federation.etcd().replaceEmpty();
             try (Broker second = Broker.start("second", folder.resolve("second"), false)) {
                 Map<String, String> kafka = Map.of(KafkaConnectionSettings.SERVERS, second.bootstrapServers());
-                Operator after = new Operator(second.bootstrapServers());
-                assertThat(after.attempt("backup").code())
-                        .as("a backup of the empty Kafka")
-                        .isEqualTo(ExitCode.NOT_ACCEPTED);
                 processes.forEach(name -> federation.startSuccessor(name, Distribution.find(), kafka));
-
-                eventually(() -> assertThat(after.attempt("restore", "-f", backup.toString(), "--timeout", "2s")
-                                .err())
-                        .contains("run adopt-etcd"));
-                assertThat(after.get("apps")).isEmpty();
-                after.awaitClusters(2);
-                after.run("adopt-etcd", "qonnect", "--etcd", federation.etcdEndpoints());
-
-                assertThat(after.run("restore", "-f", backup.toString())).contains("2 of 2 applications published");
-                eventually(() -> assertThat(places(after)).isEqualTo(places));
-                assertThat(Operator.pods(federation, null)).hasSize(2).isEqualTo(pods);
-                assertThat(after.run("restore", "-f", backup.toString())).contains("0 of 2 applications published");
+                recovery.run(federation, new Operator(second.bootstrapServers()), before);
             }
         }
     }
