@@ -11,6 +11,7 @@ import io.qonnect.kb.cluster.ValueTrend.Step;
 import io.qonnect.kb.reading.Reading;
 import io.qonnect.kb.reading.Reading.Interval;
 import io.qonnect.kb.reading.ReadingSubject;
+import io.qonnect.kb.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -276,7 +277,7 @@ public final class ReadingSeries {
     }
 
     private String describeProblem(String what) {
-        return "source " + source + " has " + what + (problem == null ? "" : ": " + problem);
+        return "source " + source + " has " + what + (problem == null ? "" : ": " + Phrases.clause(problem));
     }
 
     /** Returns the next time at which the metric's value may change without a new reading. */

@@ -83,6 +83,23 @@ class ReadingsTest {
         assertThat(signals.assess.silentSources()).isEmpty();
     }
 
+    /** Commands put a value's problem into their own sentences and parentheses. */
+    @Test
+    void leavesOutTheFullStopOfASourcesProblem() {
+        signals.measure("a1", "power.node", "90 W");
+        for (String metric : List.of(CARBON, "power.node")) {
+            signals.write(
+                    "{cluster: a1, metric: " + metric + ", problem: No series. Check the targets., source: meter}");
+        }
+        signals.pass(Duration.ofMinutes(30));
+
+        assertThat(signals.fact("a1", CARBON).problem())
+                .isEqualTo("source meter has no value: No series. Check the targets");
+        assertThat(signals.fact("a1", "power.node").problem())
+                .contains("has no value since")
+                .endsWith("Check the targets");
+    }
+
     @Test
     void followsACalendarAfterARestart() throws UnreadableRecordException {
         signals.prices("a1", Duration.ofMinutes(1), 80, -5, 20);
