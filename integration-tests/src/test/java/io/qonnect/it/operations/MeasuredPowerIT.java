@@ -90,8 +90,9 @@ class MeasuredPowerIT {
                             folder.resolve("sources.yaml"),
                             "sources: [{name: kepler, type: prometheus, url: '%s', preset: kepler, period: 15s, clusterLabel: cluster}]"
                                     .formatted(prometheus.url())));
-            Operator.eventually(() -> names.forEach(name ->
-                    assertThat(operator.run("describe", "cluster", name)).contains("kepler")));
+            // The source's first poll may precede the first scrape. The nodes' labels then count, and they differ.
+            Operator.eventually(() -> names.forEach(name -> assertThat(operator.run("describe", "cluster", name))
+                    .containsPattern("power\\.node +100\\.00 W +kepler")));
 
             for (Pair pair : pairs) {
                 operator.run("cordon", pair.second());
@@ -152,7 +153,7 @@ class MeasuredPowerIT {
                     for (Pair pair : pairs) {
                         assertThat(operator.run("events", pair.application()).lines())
                                 .filteredOn(line -> line.contains("MoveStarted"))
-                                .as(pair.application())
+                                .as(() -> operator.run("explain", pair.application()))
                                 .hasSize(moves.applyAsInt(pair));
                     }
                 });
