@@ -5,13 +5,12 @@ import io.qonnect.testbed.kubernetes.Kubeconfig;
 import io.qonnect.testbed.kubernetes.TlsContextFactory;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,27 +41,29 @@ final class PodLogCopier implements AutoCloseable {
     static PodLogCopier follow(QonnectPodProcess part, String namespace, Path kubeconfig) {
         PodLogCopier logs = new PodLogCopier(part, namespace, kubeconfig);
         Folders.create(part.log().toAbsolutePath().resolveSibling(""));
+        try {
+            Files.writeString(part.log(), "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException failed) {
+            throw new TestbedException("the log of " + part.name() + " cannot be written", failed);
+        }
         logs.copier.setDaemon(true);
         logs.copier.start();
         return logs;
     }
 
     private void copy() {
-        try (OutputStream out =
-                Files.newOutputStream(part.log(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            while (!Thread.currentThread().isInterrupted()) {
-                copyOnce(out);
+        try {
+            while (true) {
+                copyOnce();
                 TimeUnit.SECONDS.sleep(RETRY_SECONDS);
             }
-        } catch (IOException failed) {
-            throw new TestbedException("the log of " + part.name() + " cannot be written", failed);
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** Copies the log until the container ends or the API server fails. */
-    private void copyOnce(OutputStream out) throws InterruptedException, IOException {
+    private void copyOnce() throws InterruptedException {
         try {
             String now = part.podName();
             if (!now.equals(pod)) {
@@ -74,16 +75,19 @@ final class PodLogCopier implements AutoCloseable {
             HttpRequest request = HttpRequest.newBuilder(uri)
                     .header("Authorization", "Bearer " + kubeconfig.token())
                     .build();
-            HttpResponse<InputStream> answer = client.send(request, BodyHandlers.ofInputStream());
-            try (InputStream in = answer.body()) {
-                if (answer.statusCode() == 200) {
-                    in.transferTo(out);
-                    since = "&sinceSeconds=" + (RETRY_SECONDS + 1);
-                }
+            if (client.send(request, this::appendToLog).statusCode() == 200) {
+                since = "&sinceSeconds=" + (RETRY_SECONDS + 1);
             }
         } catch (TestbedException | IOException unavailable) {
-            out.flush(); // the caller retries the copy after a pause
+            // the caller retries the copy after a pause
         }
+    }
+
+    /** Lets the HTTP client write the file, because its {@code InputStream} swallows an interrupt in Java 17 (JDK-8294047). */
+    private BodySubscriber<Path> appendToLog(ResponseInfo answer) {
+        return answer.statusCode() == 200
+                ? BodySubscribers.ofFile(part.log(), StandardOpenOption.WRITE, StandardOpenOption.APPEND)
+                : BodySubscribers.replacing(part.log());
     }
 
     @Override
