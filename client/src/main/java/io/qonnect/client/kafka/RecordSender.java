@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -45,6 +46,12 @@ public final class RecordSender implements AutoCloseable {
 
     private static final int MAX_REQUEST_BYTES = 4 * 1024 * 1024;
 
+    /**
+     * The longest wait for a confirmation. Kafka's delivery timeout is not enough, because an idempotent producer
+     * expires no record until a broker has given the producer its id.
+     */
+    private static final int CONFIRMATION_SECONDS = 20;
+
     private final KafkaProducer<String, byte[]> producer;
     private final String bootstrap;
 
@@ -73,7 +80,7 @@ public final class RecordSender implements AutoCloseable {
         config.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_REQUEST_BYTES);
         config.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, 10_000);
         config.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, 10_000);
-        config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 20_000);
+        config.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, CONFIRMATION_SECONDS * 1000);
         try {
             this.producer =
                     new KafkaProducer<>(kafka.client(config), new StringSerializer(), new ByteArraySerializer());
@@ -107,7 +114,9 @@ public final class RecordSender implements AutoCloseable {
         RecordHeaders.addTo(record.headers(), change.byName());
         record.headers().add("ce_subject", key.getBytes(StandardCharsets.UTF_8));
         try {
-            return producer.send(record).get();
+            return producer.send(record).get(CONFIRMATION_SECONDS, TimeUnit.SECONDS);
+        } catch (java.util.concurrent.TimeoutException e) {
+            throw unconfirmed(topic, "no answer in " + CONFIRMATION_SECONDS + " s");
         } catch (ExecutionException e) {
             throw failed(topic, e.getCause());
         } catch (org.apache.kafka.common.KafkaException e) {
@@ -130,10 +139,14 @@ public final class RecordSender implements AutoCloseable {
                     + SuggestedCommandFormatter.PROGRAM + " up`, or check --bootstrap-servers.");
         }
         if (cause instanceof TimeoutException) {
-            return RequestFailed.unknown("The broker at " + bootstrap + " did not confirm in time (" + text
-                    + "); whether the record is in " + topic + " is not known. Sending the same again is safe.");
+            return unconfirmed(topic, text);
         }
         return RequestFailed.notAccepted("The broker at " + bootstrap + " refused the record: " + text);
+    }
+
+    private RequestFailed unconfirmed(String topic, String reason) {
+        return RequestFailed.unknown("The broker at " + bootstrap + " did not confirm in time (" + reason
+                + "); whether the record is in " + topic + " is not known. Sending the same again is safe.");
     }
 
     @Override
