@@ -47,7 +47,7 @@ class ConsoleFindingsIT {
             }
 
             browser.element(".incident .runbook-link").click();
-            browser.awaitText("article", "check agent, API server, nodes and network");
+            browser.awaitText("article", "check the cluster's agent, API server, nodes and network");
             browser.assertAccessible();
             assertThat(browser.errors()).isEmpty();
         }
