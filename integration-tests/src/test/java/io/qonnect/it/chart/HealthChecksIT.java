@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that Argo CD's health check and kstatus report a resource as healthy only if, and whenever, its application
- * serves as wished.
+ * serves as declared, or its Jobs wait for their planned start.
  */
 @NeedsTools
 @Tag("slow")
@@ -46,11 +46,11 @@ class HealthChecksIT {
 
     @Test
     void judgesEveryState(@TempDir Path folder) throws IOException, InterruptedException {
-        Set<AppState> serving = Set.of(AppState.Serving, AppState.Retiring);
+        Set<AppState> ready = Set.of(AppState.Serving, AppState.Retiring, AppState.Scheduled);
         Set<AppState> stuck = Set.of(
                 AppState.Stalled, AppState.Pending, AppState.Partial, AppState.NotAvailable, AppState.Disconnected);
         for (AppState state : AppState.values()) {
-            String verdict = serving.contains(state) ? HEALTHY : stuck.contains(state) ? DEGRADED : PROGRESSING;
+            String verdict = ready.contains(state) ? HEALTHY : stuck.contains(state) ? DEGRADED : PROGRESSING;
             expect(verdict, 2, health(state, 1, false));
             // expectation: a resource that was already Ready stays healthy while its application moves, because the
             // move is only an optimization
