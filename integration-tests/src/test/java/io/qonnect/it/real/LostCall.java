@@ -25,7 +25,7 @@ record LostCall(
         LATE_PROXY,
         /** The call had the source port of an earlier lost call, and the node sent it to that call's pod against its rules. */
         REMEMBERED_CONNECTION,
-        /** The call timed out, and the client did not run for most of that time. */
+        /** The call timed out at the client or the server, and the client did not run for most of that time. */
         STALLED_CLIENT,
         /** The evidence fits no other cause. */
         UNKNOWN

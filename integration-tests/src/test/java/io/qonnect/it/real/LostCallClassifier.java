@@ -19,6 +19,9 @@ final class LostCallClassifier {
     /** How long Linux remembers an unanswered connection by default. */
     private static final Duration MEMORY = Duration.ofMinutes(2);
 
+    /** How long the testbed's HTTP server waits for a request before it closes the connection. */
+    private static final Duration SERVER_READ_TIMEOUT = Duration.ofSeconds(10);
+
     private final Map<String, Long> killedAt = new HashMap<>();
     private final List<LostCall> lost = new ArrayList<>();
 
@@ -69,8 +72,11 @@ final class LostCallClassifier {
                 && endpoints.stream().allMatch(address -> wasDead(address, request))) {
             return Cause.DEAD_ENDPOINT;
         }
+        RequestFailure.Kind kind = failureOf(request).kind();
+        boolean serverTimedOut = kind == RequestFailure.Kind.BROKEN_CONNECTION
+                && request.stalled().compareTo(SERVER_READ_TIMEOUT) >= 0;
         boolean mostlyStalled = 2 * request.stalled().toNanos() > request.nanos();
-        return failureOf(request).kind().isTimeout() && mostlyStalled ? Cause.STALLED_CLIENT : Cause.UNKNOWN;
+        return (kind.isTimeout() || serverTimedOut) && mostlyStalled ? Cause.STALLED_CLIENT : Cause.UNKNOWN;
     }
 
     private boolean wasDead(String address, RequestResult request) {

@@ -1,5 +1,7 @@
 package io.qonnect.it.real;
 
+import static io.qonnect.testbed.traffic.RequestFailure.Kind.BAD_STATUS;
+import static io.qonnect.testbed.traffic.RequestFailure.Kind.BROKEN_CONNECTION;
 import static io.qonnect.testbed.traffic.RequestFailure.Kind.CONNECT_TIMEOUT;
 import static io.qonnect.testbed.traffic.RequestFailure.Kind.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,6 +56,28 @@ class LostCallClassifierTest {
     void timeoutAtAWorkingPodHasNoKnownCause() {
         assertThat(classify(4, CONNECT_TIMEOUT, LOST_PORT, new TrackedConnection("SYN_SENT", LIVE), LIVE))
                 .isEqualTo(Cause.UNKNOWN);
+    }
+
+    @Test
+    void serverClosesTheConnectionOfAClientThatStallsForTenSeconds() {
+        assertThat(classifyStalled(BROKEN_CONNECTION, 18, 18)).isEqualTo(Cause.STALLED_CLIENT);
+        assertThat(classifyStalled(BROKEN_CONNECTION, 10, 11)).isEqualTo(Cause.STALLED_CLIENT);
+    }
+
+    @Test
+    void stallExplainsNoOtherAnswerOfAServer() {
+        assertThat(classifyStalled(BROKEN_CONNECTION, 9, 9)).isEqualTo(Cause.UNKNOWN);
+        assertThat(classifyStalled(REFUSED, 18, 18)).isEqualTo(Cause.UNKNOWN);
+        assertThat(classifyStalled(BAD_STATUS, 18, 18)).isEqualTo(Cause.UNKNOWN);
+    }
+
+    private Cause classifyStalled(RequestFailure.Kind kind, int stalledSeconds, int totalSeconds) {
+        RequestResult request = new RequestResult(
+                TimeUnit.SECONDS.toNanos(4),
+                TimeUnit.SECONDS.toNanos(totalSeconds),
+                new RequestFailure(kind, "10.0.2.1:30080", OTHER_PORT, ""),
+                Duration.ofSeconds(stalledSeconds));
+        return classifier.classify(request, new TrackedConnection("CLOSE", LIVE), Set.of(LIVE), Set.of(LIVE));
     }
 
     private Cause classify(
