@@ -69,7 +69,7 @@ public final class InMemoryMemberApi implements MemberClusterApi {
     public final Set<ObjectRef> working = new TreeSet<>();
 
     /** Kinds that the agent may not delete. */
-    final TreeSet<String> kept = new TreeSet<>();
+    public final TreeSet<String> kept = new TreeSet<>();
 
     /** Kinds that the agent may not list. */
     public final TreeSet<String> unreadable = new TreeSet<>();

@@ -18,6 +18,7 @@ import io.qonnect.kb.name.AppKey;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,13 @@ import org.jspecify.annotations.Nullable;
  * by one worker at a time.
  */
 public final class ClusterLinkApplier {
+    /**
+     * The kinds on which other link objects depend. Without its network's Gateway, istiod sends calls straight to the
+     * address of a WorkloadEntry. A VirtualService routes to the subsets of a DestinationRule.
+     */
+    private static final Set<String> DELETED_LAST =
+            Set.of(LinkObjectKind.GATEWAY.kind(), LinkObjectKind.DESTINATION_RULE.kind());
+
     private final MemberClusterApi api;
     private final OwnershipLabeler objectLabels;
     private final AppKey application;
@@ -99,8 +107,10 @@ public final class ClusterLinkApplier {
         if (first != null) {
             throw first;
         }
-        List<ObjectRef> unwanted =
-                written.keySet().stream().filter(ref -> !wanted.contains(ref)).toList();
+        List<ObjectRef> unwanted = written.keySet().stream()
+                .filter(ref -> !wanted.contains(ref))
+                .sorted(Comparator.comparing(ref -> DELETED_LAST.contains(ref.kind())))
+                .toList();
         boolean orphaned = !unwanted.isEmpty() && links.objects().isEmpty() && isOrphaned();
         for (ObjectRef ref : unwanted) {
             if (isCalledHere(ref, links)) {

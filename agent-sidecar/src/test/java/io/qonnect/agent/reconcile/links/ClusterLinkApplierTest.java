@@ -1,5 +1,9 @@
 package io.qonnect.agent.reconcile.links;
 
+import static io.qonnect.kb.link.LinkObjectKind.DESTINATION_RULE;
+import static io.qonnect.kb.link.LinkObjectKind.GATEWAY;
+import static io.qonnect.kb.link.LinkObjectKind.VIRTUAL_SERVICE;
+import static io.qonnect.kb.link.LinkObjectKind.WORKLOAD_ENTRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the agent adapts the objects of links to properties of its cluster that only the agent knows. */
@@ -82,6 +87,12 @@ class ClusterLinkApplierTest {
 
     private static ObjectNode balancer(String namespace) {
         return export(namespace, "LoadBalancer", "http=http=80/TCP", "{'name': 'http', 'port': 21410}");
+    }
+
+    private static ObjectNode linkObject(LinkObjectKind kind, String name) {
+        return json("""
+            {'apiVersion': '%s', 'kind': '%s',
+             'metadata': {'name': '%s', 'namespace': 'shop', 'labels': {'qonnect.io/link': 'api'}}}""".formatted(kind.apiVersion(), kind.kind(), name));
     }
 
     /** Returns an API that assigns IP families to each applied Service, as a real API server does. */
@@ -279,6 +290,49 @@ class ClusterLinkApplierTest {
 
         apply();
         assertThat(api.find(ofGke)).isEmpty();
+    }
+
+    @Test
+    void keepsANetworksGatewayUntilItsEntriesAreDeleted() throws ApiFailure {
+        apply(linkObject(GATEWAY, "api-edge"), linkObject(WORKLOAD_ENTRY, "api-old"));
+
+        apply(linkObject(GATEWAY, "api-cloud"), linkObject(WORKLOAD_ENTRY, "api-new"));
+
+        assertThat(api.writes).endsWith("delete WorkloadEntry shop/api-old", "delete Gateway shop/api-edge");
+    }
+
+    @Test
+    void keepsSubsetsUntilTheirRoutesAreDeleted() throws ApiFailure {
+        apply(linkObject(DESTINATION_RULE, "api"), linkObject(VIRTUAL_SERVICE, "api"));
+
+        apply();
+
+        assertThat(api.writes).endsWith("delete VirtualService shop/api", "delete DestinationRule shop/api");
+    }
+
+    @Test
+    void keepsThatOrderForTheObjectsOfAnEarlierProcess() throws ApiFailure {
+        JsonNode[] objects = {linkObject(GATEWAY, "api-edge"), linkObject(WORKLOAD_ENTRY, "api-old")};
+        apply(objects);
+        appliers.clear();
+        apply();
+        Objects.requireNonNull(appliers.get("shop"))
+                .remember(Stream.of(objects).map(ObjectRef::of).toList());
+
+        apply();
+
+        assertThat(api.writes).endsWith("delete WorkloadEntry shop/api-old", "delete Gateway shop/api-edge");
+    }
+
+    @Test
+    void keepsTheGatewayOfAnEntryThatCannotBeDeleted() throws ApiFailure {
+        ObjectNode gateway = linkObject(GATEWAY, "api-edge");
+        apply(gateway, linkObject(WORKLOAD_ENTRY, "api-old"));
+        api.kept.add(WORKLOAD_ENTRY.kind());
+
+        assertThatThrownBy(this::apply).hasMessageContaining("cannot delete WorkloadEntry");
+
+        assertThat(api.find(ObjectRef.of(gateway))).isPresent();
     }
 
     @Test
