@@ -124,6 +124,18 @@ class NewWayTest {
         lead.pass(lead.steadyFor().multipliedBy(2));
     }
 
+    private void lose(String cluster) {
+        lead.silence(cluster);
+        lead.pass(lead.lostAfter());
+    }
+
+    /** Moves back to c, and loses front's cluster before that cluster has switched. */
+    private void loseCallerDuringMove() {
+        links("c", BALANCED);
+        moveBack();
+        lose("a");
+    }
+
     @Test
     void providerWaitsForAddressOfItsLoadBalancer() {
         moveBack();
@@ -256,6 +268,72 @@ class NewWayTest {
         lead.says("back", "c", CopyCondition.Available);
 
         assertThat(lead.state("back", "c")).isEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void oldProviderServesALostCallerForOneProgressDeadline() {
+        loseCallerDuringMove();
+        lead.pass(lead.progressDeadline().dividedBy(2));
+        assertThat(lead.states()).contains("front@a:Stranded", "back@b:Serving", "back@c:Serving");
+
+        lead.pass(lead.progressDeadline().dividedBy(2));
+        assertThat(lead.states()).contains("back@b:Draining", "back@c:Serving");
+    }
+
+    @Test
+    void oldProviderServesUntilAReturnedCallerHasSwitched() {
+        loseCallerDuringMove();
+        lead.heal("a");
+        assertThat(lead.states()).contains("front@a:Serving", "back@b:Serving");
+
+        links("a", null, route("c", false));
+        assertThat(lead.states()).contains("back@b:Draining", "back@c:Serving");
+    }
+
+    @Test
+    void oldProviderServesALostCallerOnlyUntilThatIsReplaced() {
+        loseCallerDuringMove();
+        lead.sheet("front a=0.9 c=0.5", "back c=0.9 b=0.5");
+        assertThat(lead.states()).contains("front@c:Preparing", "back@b:Serving");
+
+        lead.says("front", "c", CopyCondition.Available);
+        assertThat(lead.states()).contains("front@c:Serving", "back@b:Draining");
+    }
+
+    @Test
+    void oldProviderServesALostCallerOfAnotherApplicationForOneProgressDeadline() {
+        lead.cluster("d");
+        links("d", null, new ServiceRoute("back", "back", "b", "load balancer", false, true, null));
+        links("c", BALANCED);
+        moveBack();
+        lose("d");
+        links("a", null, route("c", false));
+        assertThat(lead.state("back", "b")).isEqualTo(CopyState.Serving);
+
+        lead.pass(lead.progressDeadline());
+        assertThat(lead.state("back", "b")).isEqualTo(CopyState.Draining);
+    }
+
+    @Test
+    void newVersionsDoNotExtendTheWaitForALostCaller() {
+        loseCallerDuringMove();
+        lead.pass(lead.progressDeadline().dividedBy(2));
+        moveBack();
+        lead.pass(lead.progressDeadline().dividedBy(2));
+
+        assertThat(lead.state("back", "c")).isEqualTo(CopyState.Serving);
+        assertThat(lead.state("back", "b")).isNotEqualTo(CopyState.Serving);
+    }
+
+    @Test
+    void callerThatWasLostLongAgoHoldsNoMove() {
+        lose("a");
+        lead.pass(lead.progressDeadline());
+        links("c", BALANCED);
+        moveBack();
+
+        assertThat(lead.state("back", "c")).isEqualTo(CopyState.Serving);
+        assertThat(lead.state("back", "b")).isNotEqualTo(CopyState.Serving);
     }
 
     @Test

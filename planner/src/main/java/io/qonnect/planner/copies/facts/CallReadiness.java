@@ -130,15 +130,29 @@ public final class CallReadiness {
      * Returns the clusters from which other applications call this application, except Lost clusters. An unregistered
      * cluster is not monitored and never becomes Lost, so such a cluster is left out as soon as it is silent.
      */
-    public static List<String> externalCallerClusters(DecisionDraft draft) {
+    private static List<String> externalCallerClusters(DecisionDraft draft) {
         PlanningContext context = draft.input.facts();
-        return context.links().of(draft.input.application()).entrySet().stream()
-                .filter(report -> report.getValue().routes().stream().anyMatch(ServiceRoute::foreign))
-                .map(Map.Entry::getKey)
+        return clustersWithForeignRoutes(draft)
                 .filter(cluster -> context.state(cluster).receivesHeartbeats()
                         || (context.state(cluster).reachable()
                                 && context.leaving(cluster).isEmpty()))
                 .toList();
+    }
+
+    /** Returns the clusters from which other applications call this application. A Lost cluster counts for one progress deadline. */
+    public static List<String> possibleExternalCallerClusters(DecisionDraft draft) {
+        PlanningContext context = draft.input.facts();
+        Stream<String> justLost = clustersWithForeignRoutes(draft)
+                .filter(cluster -> !context.state(cluster).reachable()
+                        && !draft.triggers.hasPassed(context.stateSince(cluster)
+                                + draft.input.limits().progressDeadline()));
+        return Stream.concat(externalCallerClusters(draft).stream(), justLost).toList();
+    }
+
+    private static Stream<String> clustersWithForeignRoutes(DecisionDraft draft) {
+        return draft.input.facts().links().of(draft.input.application()).entrySet().stream()
+                .filter(report -> report.getValue().routes().stream().anyMatch(ServiceRoute::foreign))
+                .map(Map.Entry::getKey);
     }
 
     /**

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A caller that was Available but has not confirmed its latest command may still have old addresses, so it counts as
  * using every Serving copy of the components that it calls. An old copy is also in use while a caller's cluster reports
- * a route to it, or no working route to the replacement. Callers in other applications count too.
+ * a route to it, or no working route to the replacement. Callers in other applications count too. Callers in a lost
+ * cluster count for one progress deadline, because only that cluster's agent may be away.
  */
 public final class ReplacedCopyDrainRule {
     private final DecisionDraft draft;
@@ -120,12 +121,12 @@ public final class ReplacedCopyDrainRule {
         Set<CopyDraft> used = new LinkedHashSet<>();
         Deque<CopyDraft> next = new ArrayDeque<>();
         for (CopyDraft copy : draft.all()) {
-            boolean works = copy.is(CopyState.Serving) || copy.is(CopyState.Preparing);
+            boolean works = copy.is(CopyState.Serving) || copy.is(CopyState.Preparing) || wasJustStranded(copy);
             if (works && !draft.isDone(copy.slot()) && !hasSuccessor(copy) && counts.test(copy)) {
                 next.add(copy);
             }
         }
-        for (String cluster : CallReadiness.externalCallerClusters(draft)) {
+        for (String cluster : CallReadiness.possibleExternalCallerClusters(draft)) {
             for (CopyDraft provider : calledFrom(cluster)) {
                 if (used.add(provider)) {
                     next.add(provider);
@@ -140,7 +141,7 @@ public final class ReplacedCopyDrainRule {
         }
         while (!next.isEmpty()) {
             CopyDraft consumer = next.remove();
-            if (draft.isReachable(consumer)) {
+            if (draft.isReachable(consumer) || consumer.is(CopyState.Stranded)) {
                 for (CopyDraft provider : uses(consumer)) {
                     if (used.add(provider)) {
                         next.add(provider);
@@ -149,6 +150,17 @@ public final class ReplacedCopyDrainRule {
             }
         }
         return used;
+    }
+
+    /** Whether a copy has been Stranded for less than the progress deadline. If so, schedules a planning step for its end. */
+    private boolean wasJustStranded(CopyDraft copy) {
+        if (!copy.is(CopyState.Stranded)) {
+            return false;
+        }
+        long since = copy.before != null && copy.before.state() == CopyState.Stranded
+                ? draft.input.clocks().since(copy.before)
+                : draft.input.facts().nanos();
+        return !draft.triggers.hasPassed(since + draft.input.limits().progressDeadline());
     }
 
     private Set<CopyDraft> uses(CopyDraft consumer) {
