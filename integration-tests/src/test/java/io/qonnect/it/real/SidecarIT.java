@@ -11,6 +11,7 @@ import io.qonnect.kb.record.Json;
 import io.qonnect.testbed.federation.IstioInstaller;
 import io.qonnect.testbed.federation.IstioMesh;
 import io.qonnect.testbed.federation.MeshLayout;
+import io.qonnect.testbed.federation.QonnectPodProcess;
 import io.qonnect.testbed.images.IstioImages;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import java.io.IOException;
@@ -87,7 +88,7 @@ class SidecarIT {
         assertNoCallFails(traffic -> {
             moveWithoutIstiod(providersIn(FOG, EDGE), CLOUD);
             moveWithRestartedAgent(providersIn(EDGE, CLOUD), CLOUD);
-            moveWithRestartedAgent(providersIn(CLOUD, FOG), FOG);
+            moveWithLostAgent(providersIn(CLOUD, FOG), FOG);
             place(providersIn(FOG, CLOUD));
         });
     }
@@ -193,6 +194,19 @@ class SidecarIT {
         awaitPlaces();
     }
 
+    /** Freezes the agent in a cluster with a caller, so that the cluster is lost for longer than a move takes. */
+    private void moveWithLostAgent(List<String> places, String cluster) {
+        QonnectPodProcess agent = real.federation().real().pod("agent-" + cluster);
+        startNewCopies(places);
+        agent.pause();
+        try {
+            assertOldCopiesStay();
+        } finally {
+            agent.kill();
+        }
+        awaitPlaces();
+    }
+
     /** Stops istiod in a cluster with a caller, for longer than a move takes. */
     private void moveWithoutIstiod(List<String> places, String cluster) {
         scaleIstiod(cluster, 0);
@@ -205,15 +219,19 @@ class SidecarIT {
                             .list(ApiResource.PODS, IstioInstaller.NAMESPACE, "app=istiod")
                             .isEmpty());
             startNewCopies(places);
-            Awaitility.await("the old copies stay")
-                    .during(Duration.ofSeconds(35))
-                    .atMost(Duration.ofMinutes(2))
-                    .pollInterval(Duration.ofSeconds(2))
-                    .until(this::hasOldAndNewCopies);
+            assertOldCopiesStay();
         } finally {
             scaleIstiod(cluster, 1);
         }
         awaitPlaces();
+    }
+
+    private void assertOldCopiesStay() {
+        Awaitility.await("the old copies stay")
+                .during(Duration.ofSeconds(35))
+                .atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(this::hasOldAndNewCopies);
     }
 
     private void startNewCopies(List<String> places) {
