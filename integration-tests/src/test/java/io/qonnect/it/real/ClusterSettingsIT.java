@@ -63,23 +63,37 @@ class ClusterSettingsIT {
                 users.takeSummary();
 
                 int earlierLosses = losses(real).size();
-                System.out.println("[silent] losses at the start: " + losses(real));
                 real.federation().member(FOG).pauseApi();
-                Awaitility.await()
-                        .during(Duration.ofMinutes(3))
-                        .atMost(Duration.ofMinutes(4))
-                        .pollInterval(Duration.ofSeconds(10))
-                        .untilAsserted(() -> assertThat(losses(real)).hasSize(earlierLosses));
-                real.federation().member(FOG).resumeApi();
-                real.awaitClusters();
+                assertLossesStayAt(earlierLosses, real, Duration.ofMinutes(3));
 
-                TrafficSummary calls = users.takeSummary();
-                System.out.println("[silent] " + calls.text());
-                assertThat(calls.failed()).isEmpty();
+                TrafficSummary whileAway = users.takeSummary();
+                System.out.println("[silent] while away: " + whileAway.text());
+                assertThat(whileAway.failed()).isEmpty();
+
+                // The node controller may now find the node's lease expired, and take its pods out of their Services
+                // until
+                // the kubelet has reported. Calls fail for that time, and the lead must wait it out.
+                real.federation().member(FOG).resumeApi();
+                assertLossesStayAt(earlierLosses, real, Duration.ofSeconds(30));
+                real.awaitClusters();
+                users.awaitNoFailures(RealFederation.PATIENCE);
+                System.out.println(
+                        "[silent] at the return: " + users.takeSummary().text());
+
+                assertLossesStayAt(earlierLosses, real, Duration.ofSeconds(10));
+                assertThat(users.takeSummary().failed()).isEmpty();
                 assertThat(real.run("events")).contains("has not answered its agent");
                 assertThat(Operator.pods(real.federation(), "bookinfo")).isEqualTo(pods);
             }
         }
+    }
+
+    private static void assertLossesStayAt(int count, RealFederation real, Duration time) {
+        Awaitility.await()
+                .during(time)
+                .atMost(time.plusMinutes(1))
+                .pollInterval(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(losses(real)).hasSize(count));
     }
 
     /** Returns the events of lost clusters. A cluster whose first agent starts slowly counts as lost, too. */

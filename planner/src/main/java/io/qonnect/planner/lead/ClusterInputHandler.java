@@ -363,7 +363,7 @@ final class ClusterInputHandler {
         switch (signal.sign()) {
             case Remembered -> liveness.markRemembered(cluster, signal.nanos());
             case Unanswered -> liveness.markUnanswered(cluster, signal.nanos(), signal.apiPatience());
-            case Unready -> liveness.markUnready(cluster, signal.nanos());
+            case Unready -> liveness.markUnready(cluster, signal.nanos(), signal.apiPatience());
             case Lives -> events = changes(at, liveness.recordHeartbeat(cluster, signal.nanos()));
         }
         liveness.awaitAgent(cluster, signal.last());

@@ -32,8 +32,14 @@ final class ClusterLiveness {
     /** Number of losses that each followed the last return within hours. */
     private int recentLosses;
 
-    /** Time of the last heartbeat whose silent API server was within the cluster's patience. */
+    /** Time of the last heartbeat whose problem was put down to a restart of the control plane. */
     long excusedAt;
+
+    /**
+     * Time of the last heartbeat whose silent API server was within the cluster's patience. The initial value is the start
+     * of the monitoring, because a new process cannot know whether the API server has just been away.
+     */
+    long apiServerAwayAt;
 
     /** Start of the present period without a loss. */
     private long settled;
@@ -47,12 +53,17 @@ final class ClusterLiveness {
     private String failure = "";
     private long failed;
 
+    /** Time of the last heartbeat that reported another problem than {@link #failure}. */
+    private long failedOtherwise;
+
     ClusterLiveness(long nanos) {
         since = nanos;
         lastHeartbeatAt = nanos;
         excusedAt = nanos;
+        apiServerAwayAt = nanos;
         read = nanos;
         failed = nanos;
+        failedOtherwise = nanos;
         settled = nanos;
     }
 
@@ -112,13 +123,16 @@ final class ClusterLiveness {
         return Math.max(lastHeartbeatAt, excusedAt);
     }
 
-    /** Whether the agent has reported a silent API server since the cluster last worked. */
+    /** Whether the agent has reported a restart of the control plane since the cluster last worked. */
     boolean wasExcused() {
         return excusedAt > lastHeartbeatAt;
     }
 
     /** Records a heartbeat that reports the cluster as not working. */
     void recordFailure(String what, long nanos) {
+        if (!what.equals(failure)) {
+            failedOtherwise = failed;
+        }
         failure = what;
         failed = nanos;
         readTo(nanos);
@@ -133,8 +147,9 @@ final class ClusterLiveness {
     /** Returns a message that says what is wrong with the cluster, and for how long. */
     String silence(String cluster, long nanos, long suspectedAfter) {
         String unhealthyReason = reportedProblem(nanos, suspectedAfter);
-        return (unhealthyReason == null ? cluster + " has sent no heartbeats" : unhealthyReason) + " for "
-                + text(nanos - lastHeartbeatAt);
+        return unhealthyReason == null
+                ? cluster + " has sent no heartbeats for " + text(nanos - silentSince())
+                : unhealthyReason + " for " + text(nanos - Math.max(lastHeartbeatAt, failedOtherwise));
     }
 
     static String text(long nanos) {

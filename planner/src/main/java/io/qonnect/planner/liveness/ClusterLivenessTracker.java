@@ -1,6 +1,7 @@
 package io.qonnect.planner.liveness;
 
 import io.qonnect.planner.liveness.LivenessChange.Kind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * as silence, because such a cluster cannot run new pods. A cluster without any heartbeat starts as Suspected. No I/O;
  * not thread safe.
  *
- * <p>The timeout until Lost is extended in three cases. First, while heartbeats of live clusters arrive late
+ * <p>The timeout until Lost is extended in four cases. First, while heartbeats of live clusters arrive late
  * ({@link HeartbeatDelayTracker}). Second, while the reports of a Suspected cluster cannot be read ({@link #readTo}),
  * so that a broker failure does not make clusters Lost. Third, after an agent has announced a clean shutdown
- * ({@link #awaitAgent}).
+ * ({@link #awaitAgent}). Fourth, while a control plane restarts ({@link #markUnanswered}, {@link #markUnready}).
  *
  * <p>Two mechanisms prevent needless moves: the {@link FailoverCircuitBreaker}, and the hold time, for which a returned
  * cluster must send heartbeats before it is Alive again. Each loss doubles the hold time, up to sixteenfold. A long
@@ -35,6 +36,12 @@ public final class ClusterLivenessTracker {
 
     /** How long losses delay moves for a gain, as a multiple of {@link LivenessTimeouts#quietFor}: six hours by default. */
     private static final int MEMORY_FACTOR = 72;
+
+    /**
+     * How long nodes may be unready after their API server has returned. A kubelet compares its status every 10 s with
+     * the Node in its cache, and the watch behind that cache waits up to 60 s before it reconnects.
+     */
+    private static final long NODE_REPORT_TIMEOUT = Duration.ofSeconds(90).toNanos();
 
     private final LivenessTimeouts times;
     private final Map<String, ClusterLiveness> members = new TreeMap<>();
@@ -143,16 +150,22 @@ public final class ClusterLivenessTracker {
         markFailing(cluster, "the API server of " + cluster + " has not answered its agent", nanos);
         ClusterLiveness member = member(cluster);
         if (patience > 0 && nanos - member.lastHeartbeatAt < patience) {
+            member.apiServerAwayAt = nanos;
             member.excusedAt = nanos;
         }
     }
 
     /**
      * Records that a cluster has no ready node. The cluster times out as if no heartbeat had arrived, but the events
-     * name this cause.
+     * name this cause. With a patience, the timeout begins only when the nodes have had time to report to an API server
+     * that has returned, because Kubernetes marks a node as not ready if its lease expired in the meantime.
      */
-    public void markUnready(String cluster, long nanos) {
+    public void markUnready(String cluster, long nanos, long patience) {
         markFailing(cluster, cluster + " has had no ready node", nanos);
+        ClusterLiveness member = member(cluster);
+        if (nanos - member.apiServerAwayAt < Math.min(patience, NODE_REPORT_TIMEOUT)) {
+            member.excusedAt = nanos;
+        }
     }
 
     private void markFailing(String cluster, String what, long nanos) {

@@ -89,6 +89,9 @@ public final class LeadFixture {
     /** The clusters whose agents lack {@link Heartbeat#takesMeshLinks}. */
     final Set<String> earlierAgents = new HashSet<>();
 
+    /** The {@link Heartbeat#apiPatienceMillis} of all agents. */
+    Duration apiPatience = Duration.ZERO;
+
     private boolean appends = true;
     private boolean storesBaselines = true;
     private long now = 1_000_000_000L;
@@ -129,6 +132,7 @@ public final class LeadFixture {
         agentKeys.putAll(dead.agentKeys);
         missingKinds.putAll(dead.missingKinds);
         beats.putAll(dead.beats);
+        apiPatience = dead.apiPatience;
         wish = dead.wish;
         profileOffset = dead.profileOffset;
         dead.records.stream().filter(first).forEach(this::giveOld);
@@ -339,7 +343,7 @@ public final class LeadFixture {
                                 null,
                                 null,
                                 agentKeys.get(cluster),
-                                0,
+                                apiPatience.toMillis(),
                                 !earlierAgents.contains(cluster))));
     }
 

@@ -377,7 +377,7 @@ class ClusterLivenessTrackerTest {
         appear("b", "c");
         for (int i = 0; i < 20; i++) {
             now += SECOND;
-            liveness.markUnready("a", now);
+            liveness.markUnready("a", now, 0);
             hear("b", "c");
             advance();
         }
