@@ -36,6 +36,12 @@ record ControlPlaneCommandLines(
     /** Limits a Go process to one thread and makes it collect garbage less often, which trades memory for CPU time. */
     private static final Map<String, String> FEWER_COLLECTIONS = Map.of("GOMAXPROCS", "1", "GOGC", "400");
 
+    /**
+     * Makes the scheduler try a waiting pod again within a minute instead of five. On a busy machine, the scheduler of
+     * Kubernetes 1.34 can miss that the pod's claim was bound: https://github.com/kubernetes/kubernetes/issues/93552.
+     */
+    private static final String EARLY_RETRY = "--pod-max-in-unschedulable-pods-duration=30s";
+
     String apiUrl() {
         return "https://127.0.0.1:" + port;
     }
@@ -100,6 +106,7 @@ record ControlPlaneCommandLines(
                 List.of(
                         binaries.scheduler().toString(),
                         "--kubeconfig=" + credentials.kubeconfig(User.SCHEDULER),
+                        EARLY_RETRY,
                         "--leader-elect=false",
                         "--secure-port=0",
                         "--profiling=false",
