@@ -9,6 +9,8 @@ import io.qonnect.it.operations.Operator;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import io.qonnect.testbed.real.LocalPathProvisioner;
+import io.qonnect.testbed.real.RealCluster;
+import io.qonnect.testbed.real.RealNode;
 import io.qonnect.testbed.traffic.TrafficGenerator;
 import io.qonnect.testbed.traffic.TrafficSummary;
 import java.io.IOException;
@@ -63,18 +65,22 @@ class ClusterSettingsIT {
                 users.takeSummary();
 
                 int earlierLosses = losses(real).size();
-                real.federation().member(FOG).pauseApi();
+                RealCluster fog = real.federation().real().cluster(FOG);
+                fog.pauseApi();
+                fog.nodes().forEach(RealNode::stopKubelet);
                 assertLossesStayAt(earlierLosses, real, Duration.ofMinutes(3));
 
                 TrafficSummary whileAway = users.takeSummary();
                 System.out.println("[silent] while away: " + whileAway.text());
                 assertThat(whileAway.failed()).isEmpty();
 
-                // The node controller may now find the node's lease expired, and take its pods out of their Services
-                // until
-                // the kubelet has reported. Calls fail for that time, and the lead must wait it out.
-                real.federation().member(FOG).resumeApi();
-                assertLossesStayAt(earlierLosses, real, Duration.ofSeconds(30));
+                // The kubelets return later than the API server, so the node controller takes the pods out of their
+                // Services. Calls fail for that time, and the lead must wait it out.
+                fog.resumeApi();
+                real.await("no node is ready", () -> !hasReadyNode(fog));
+                assertLossesStayAt(earlierLosses, real, Duration.ofSeconds(20));
+                fog.nodes().forEach(RealNode::startKubelet);
+                real.await("a node is ready", () -> hasReadyNode(fog));
                 real.awaitClusters();
                 users.awaitNoFailures(RealFederation.PATIENCE);
                 System.out.println(
@@ -86,6 +92,13 @@ class ClusterSettingsIT {
                 assertThat(Operator.pods(real.federation(), "bookinfo")).isEqualTo(pods);
             }
         }
+    }
+
+    private static boolean hasReadyNode(RealCluster cluster) {
+        return cluster.view().list(ApiResource.NODES, null, null).stream()
+                .flatMap(node -> node.at("/status/conditions").valueStream())
+                .anyMatch(condition -> condition.path("type").asText().equals("Ready")
+                        && condition.path("status").asText().equals("True"));
     }
 
     private static void assertLossesStayAt(int count, RealFederation real, Duration time) {
