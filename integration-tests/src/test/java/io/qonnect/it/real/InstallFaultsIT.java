@@ -69,7 +69,7 @@ class InstallFaultsIT {
                 output -> secretsOf(site, FIRST)
                         .anyMatch(secret -> secret.at("/metadata/name").asText().equals("qonnect-kafka-control")));
         String wrongImage = byNodes + " --set etcd.image=localhost/missing:1";
-        kill(site, wrongImage, output -> isHelmAtWork(site, FIRST));
+        killWhileHelmWorks(site, wrongImage, FIRST);
         assertThat(site.shell.runFailing(4, wrongImage)).contains("cannot pull localhost/missing:1", "--registry");
         kill(
                 site,
@@ -91,7 +91,7 @@ class InstallFaultsIT {
             kill(site, join("dublin"), output -> output.contains(step));
         }
         node.runInNetwork(("iptables -I " + rule).split(" ", -1));
-        kill(site, join("dublin"), output -> isHelmAtWork(site, "dublin"));
+        killWhileHelmWorks(site, join("dublin"), "dublin");
         kill(site, join("dublin"), output -> output.contains("  qonnect-agent "));
         String closed = site.shell.runFailing(4, join("dublin"));
         node.runInNetwork(("iptables -D " + rule).split(" ", -1));
@@ -107,6 +107,14 @@ class InstallFaultsIT {
                 .contains("has joined as dublin");
         assertThat(site.shell.runFailing(1, join(FIRST))).contains("is a member already");
         assertThat(site.shell.runFailing(1, site.install("lyon"))).contains("is installed as paris");
+    }
+
+    /**
+     * Kills a command while its Helm release is pending. Helm is limited to one request a second, because a small chart is
+     * otherwise pending for less time than passes between two polls.
+     */
+    private void killWhileHelmWorks(BareClusters site, String command, String cluster) throws IOException {
+        kill(site, "env HELM_QPS=1 HELM_BURST_LIMIT=1 " + command, output -> isHelmAtWork(site, cluster));
     }
 
     /** Kills a command and its children as soon as a condition holds. The condition gets the output so far. */
