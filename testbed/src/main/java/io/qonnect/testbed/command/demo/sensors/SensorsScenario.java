@@ -138,7 +138,7 @@ public final class SensorsScenario implements AutoCloseable {
         await("the Pipes serve", () -> servesIn(PIPES).isPresent());
         String cluster = servesIn(PIPES).orElseThrow();
         end("the Pipes for applications, prices and moves start in " + cluster);
-        return new PipeWebhookClient(federation.member(cluster).view());
+        return PipeWebhookClient.of(federation.member(cluster).view());
     }
 
     private void startWorkflow(PipeWebhookClient webhooks, Map<String, Double> prices) throws InterruptedException {
