@@ -252,11 +252,9 @@ final class DemoScenario implements AutoCloseable {
                 && members.await(STABLE_TIME, () -> !problems(requirements).isEmpty())) {
             problems = settle(requirements);
         }
-        if (users != SimulatedUsers.NONE) {
-            // A move is finished only when the placement decision says Serving, some seconds after the pods become
-            // available. Wait for that, so that the step's request counts cover the whole move.
-            client.awaitServing(timeout);
-        }
+        // A move is finished only when the placement decision says Serving, some seconds after the pods become
+        // available. Until then, the lead may not know of the pods, and would remove them at once for the next step.
+        client.awaitServing(timeout);
         if (!requirements.planned()) {
             users.awaitStableTraffic(timeout);
         }
