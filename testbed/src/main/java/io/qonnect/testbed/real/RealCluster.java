@@ -264,13 +264,15 @@ public final class RealCluster implements MemberCluster {
         return processes().stream().allMatch(ChildProcess::alive);
     }
 
+    /**
+     * Kills the nodes, and then the control plane. A pod that outlived the DNS server would answer its clients with
+     * errors, which cannot happen in a power cut.
+     */
     @Override
     public synchronized void kill() {
         powerCut = true;
-        ParallelTaskRunner.run(Stream.concat(
-                        Stream.<Runnable>of(machines.control()::kill),
-                        nodes.stream().map(node -> node::kill))
-                .toList());
+        ParallelTaskRunner.run(nodes.stream().<Runnable>map(node -> node::kill).toList());
+        machines.control().kill();
         processes().forEach(ChildProcess::kill);
     }
 
