@@ -4,9 +4,7 @@ import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.TestbedException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** A started operating system process. {@link #restart()} runs the same command again. */
 public final class ChildProcess implements ManagedProcess {
@@ -77,12 +75,21 @@ public final class ChildProcess implements ManagedProcess {
 
     @Override
     public void pause() {
-        UnixSignalSender.send("STOP", pid());
+        signal("STOP");
     }
 
     @Override
     public void resume() {
-        UnixSignalSender.send("CONT", pid());
+        signal("CONT");
+    }
+
+    /** Sends a signal only to a running process, since the id of an ended one may belong to another by now. */
+    private void signal(String signal) {
+        if (!alive()) {
+            throw new TestbedException(
+                    "signal " + signal + " was not sent, because " + name() + " has ended; its log is " + log());
+        }
+        UnixSignalSender.send(signal, pid());
     }
 
     @Override
@@ -94,12 +101,8 @@ public final class ChildProcess implements ManagedProcess {
     /** Waits until the current run has ended; returns false on timeout. */
     public boolean waitExit(Duration timeout) {
         try {
-            process.onExit().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException stillRuns) {
-            return false;
-        } catch (ExecutionException failed) {
-            throw new TestbedException("waiting for the end of " + name() + " failed", failed);
+            // Process.onExit() would wait for another process that has since got the same id
+            return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new TestbedException("interrupted while waiting for the end of " + name(), interrupted);
