@@ -30,7 +30,7 @@ public final class LatencyProbe implements Runnable {
      * Creates the probe.
      *
      * @param target the address, unresolved
-     * @param listener called after each measurement with the typical round-trip time in milliseconds; empty = most
+     * @param listener called after each run with the typical round-trip time in milliseconds; empty = most
      *     measurements failed
      */
     public LatencyProbe(InetSocketAddress target, Consumer<OptionalDouble> listener) {
@@ -40,7 +40,9 @@ public final class LatencyProbe implements Runnable {
 
     @Override
     public void run() {
-        smoothedLatency.add(measure());
+        do {
+            smoothedLatency.add(measure());
+        } while (answered && smoothedLatency.needsSamples());
         listener.accept(smoothedLatency.typical());
     }
 

@@ -10,6 +10,7 @@ import java.util.OptionalDouble;
  */
 public final class SmoothedLatency {
     private static final int SAMPLES = 15;
+    private static final int MIN_SAMPLES = 5;
 
     /**
      * Relative change of the latency at which a new value is reported. Each new value causes every application of the
@@ -26,6 +27,14 @@ public final class SmoothedLatency {
         if (last.size() > SAMPLES) {
             last.removeFirst();
         }
+    }
+
+    /**
+     * Whether so few times are known that the caller should measure again at once. The first value already places
+     * components and routes calls, so it must not depend on one slow connection.
+     */
+    public boolean needsSamples() {
+        return last.size() < MIN_SAMPLES;
     }
 
     /**

@@ -31,7 +31,6 @@ public final class PeerProber {
     private static final Logger LOG = LoggerFactory.getLogger(PeerProber.class);
     private static final int PEERS_PER_ROUND = 16;
     private static final int TIMEOUT_MILLIS = 2_000;
-    private static final int FIRST_TRIES = 5;
     private static final int MAX_ANSWER = 80;
 
     private final Map<String, Result> results = new TreeMap<>();
@@ -75,16 +74,14 @@ public final class PeerProber {
                 result.failure());
     }
 
-    /**
-     * Measures the latency to a peer. A new address from an application's manifest is probed up to five times in a row.
-     * The first result is used to choose a cluster, so it must not depend on one slow connection.
-     */
     private void measure(ProbePeers.Peer peer) {
-        int tries = peer.namedByApplication() && !results.containsKey(peer.cluster()) ? FIRST_TRIES : 1;
-        boolean connected = true;
-        for (int i = 0; i < tries && connected; i++) {
-            connected = probe(peer);
-        }
+        Result last = results.get(peer.cluster());
+        SmoothedLatency times = last == null ? new SmoothedLatency() : last.times();
+        String failure;
+        do {
+            failure = probe(peer, times);
+        } while (failure == null && times.needsSamples());
+        results.put(peer.cluster(), new Result(peer, times, System.nanoTime(), failure));
     }
 
     /** Returns whether the agent or the gateway of another cluster answers. The timeout holds for the connection, and again for the answer. */
@@ -98,10 +95,8 @@ public final class PeerProber {
         }
     }
 
-    /** Returns whether the connection succeeded. */
-    private boolean probe(ProbePeers.Peer peer) {
-        Result last = results.get(peer.cluster());
-        SmoothedLatency times = last == null ? new SmoothedLatency() : last.times();
+    /** Connects once, and adds the time that this took. Returns why the probe failed; null = it succeeded. */
+    private static @Nullable String probe(ProbePeers.Peer peer, SmoothedLatency times) {
         String failure;
         try (Socket socket = new Socket()) {
             InetSocketAddress address = new InetSocketAddress(peer.address(), peer.port());
@@ -122,8 +117,7 @@ public final class PeerProber {
         } catch (IOException failed) {
             failure = String.valueOf(failed.getMessage()).toLowerCase(Locale.ROOT);
         }
-        results.put(peer.cluster(), new Result(peer, times, System.nanoTime(), failure));
-        return failure == null;
+        return failure;
     }
 
     /**

@@ -16,12 +16,25 @@ class LatencyProbeTest {
 
     @Test
     void measuresTheTimeToConnect() throws IOException {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            probe("localhost", server.getLocalPort()).run();
+        try (ConnectionCounter server = new ConnectionCounter(0)) {
+            probe("localhost", server.port()).run();
         }
         assertThat(told)
                 .singleElement()
                 .satisfies(one -> assertThat(one.orElseThrow()).isPositive());
+    }
+
+    @Test
+    void firstLatencyRestsOnFiveConnections() throws IOException {
+        try (ConnectionCounter server = new ConnectionCounter(0)) {
+            LatencyProbe probe = probe("127.0.0.1", server.port());
+
+            probe.run();
+            assertThat(server.takeCount()).isEqualTo(5);
+            probe.run();
+            assertThat(server.takeCount()).isEqualTo(1);
+        }
+        assertThat(told).hasSize(2);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.qonnect.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.qonnect.agent.latency.ConnectionCounter;
 import io.qonnect.kb.fixture.TestRecords;
 import io.qonnect.kb.link.ProbePeers;
 import io.qonnect.kb.report.NetworkReport;
@@ -37,6 +38,49 @@ class PeerProberTest {
         NetworkReport.Connection closed = probe(port);
         assertThat(closed.millis()).isNull();
         assertThat(closed.failure()).isEqualTo("connection refused");
+    }
+
+    @Test
+    void firstDistanceRestsOnFiveConnections() throws IOException {
+        try (ConnectionCounter gateway = new ConnectionCounter(0)) {
+            prober.round(gatewayAt(gateway.port()));
+            assertThat(gateway.takeCount()).isEqualTo(5);
+
+            prober.round(gatewayAt(gateway.port()));
+            assertThat(gateway.takeCount()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void peerThatIsNamedAgainIsMeasuredAnew() throws IOException {
+        try (ConnectionCounter gateway = new ConnectionCounter(0)) {
+            prober.round(gatewayAt(gateway.port()));
+            prober.round(new ProbePeers(List.of(), false));
+            gateway.takeCount();
+
+            prober.round(gatewayAt(gateway.port()));
+
+            assertThat(gateway.takeCount()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void peerThatAnswersLateGetsFiveConnectionsThen() throws IOException {
+        int port;
+        try (ConnectionCounter free = new ConnectionCounter(0)) {
+            port = free.port();
+        }
+        assertThat(prober.round(gatewayAt(port)).get(0).failure()).isNotNull();
+
+        try (ConnectionCounter gateway = new ConnectionCounter(port)) {
+            prober.round(gatewayAt(port));
+
+            assertThat(gateway.takeCount()).isEqualTo(5);
+        }
+    }
+
+    private static ProbePeers gatewayAt(int port) {
+        return new ProbePeers(List.of(new ProbePeers.Peer("fog", "way", "127.0.0.1", port, true)), false);
     }
 
     @Test
