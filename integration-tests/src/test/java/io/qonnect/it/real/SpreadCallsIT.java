@@ -134,13 +134,21 @@ class SpreadCallsIT {
         return clusters.get(0);
     }
 
-    /** Runs two providers under traffic, and returns the cluster of the one that the remote caller uses. */
+    /**
+     * Runs two providers under traffic, and returns the cluster of the one that the remote caller uses. That route follows
+     * measured times, which the machine's load changes, so the users start again if the route has changed meanwhile.
+     */
     private String prepareLoss() throws IOException {
         shop.publish(2, except(clusters, remoteCaller()));
-        String victim = shop.calledFrom(remoteCaller());
-        shop.startUsers(except(clusters, victim));
-        assertThat(shop.calledFrom(remoteCaller())).isEqualTo(victim);
-        return victim;
+        for (int attempt = 0; attempt < 3; attempt++) {
+            String victim = shop.calledFrom(remoteCaller());
+            shop.startUsers(except(clusters, victim));
+            if (shop.calledFrom(remoteCaller()).equals(victim)) {
+                return victim;
+            }
+            System.out.println("[before the loss] the remote caller has left " + victim);
+        }
+        throw new AssertionError("The remote caller changed its provider three times, although both kept serving");
     }
 
     private void assertCallsGoOn(String phase, String victim) {

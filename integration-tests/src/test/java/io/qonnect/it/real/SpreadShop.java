@@ -79,7 +79,7 @@ final class SpreadShop implements AutoCloseable {
         awaitSettled(providers, allowed, real.federation().clusterNames());
     }
 
-    /** Waits until only that many providers are left, all in allowed clusters, and each caller uses its planned route. */
+    /** Waits until only that many providers are left, all in allowed clusters, and no caller uses a runner-up. */
     void awaitSettled(int providers, List<String> allowed, List<String> callers) {
         real.await(providers + " providers serve in " + allowed, () -> {
             FederationView view = view();
