@@ -9,6 +9,7 @@ import io.qonnect.agent.kafka.ReportProducer;
 import io.qonnect.agent.kinds.OperatorDiscovery;
 import io.qonnect.agent.kubernetes.ApiDiscovery;
 import io.qonnect.agent.kubernetes.ClusterClassReader;
+import io.qonnect.agent.kubernetes.ClusterLinkObjectFinder;
 import io.qonnect.agent.kubernetes.KubeMemberClusterApi;
 import io.qonnect.agent.kubernetes.client.KubeClients;
 import io.qonnect.agent.kubernetes.stores.AgentKeyStore;
@@ -17,6 +18,7 @@ import io.qonnect.agent.kubernetes.watch.KubeEventReader;
 import io.qonnect.agent.kubernetes.watch.MemberClusterWatch;
 import io.qonnect.agent.latency.LatencyProbe;
 import io.qonnect.agent.link.ClusterLinkController;
+import io.qonnect.agent.link.LeftoverLinkObjects;
 import io.qonnect.agent.link.ProbeServer;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.ThreadedAgentTaskExecutor;
@@ -157,7 +159,8 @@ final class Agent implements AutoCloseable {
                         reports,
                         reconciler.linkedServices(),
                         application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
-                        new ClusterLinkNamespaceManager(api)));
+                        new ClusterLinkNamespaceManager(api),
+                        new LeftoverLinkObjects(() -> ClusterLinkObjectFinder.find(clients.calls()))));
         InetSocketAddress probeAddress = settings.probeAddress();
         this.probePort = probeAddress == null ? null : new ProbeServer(probeAddress, settings.cluster());
         this.opener =

@@ -184,8 +184,8 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
         if (!started) {
             started = true;
             watch.start();
-            // search for leftover cross-cluster link objects after a delay, so that all links of the current batch are
-            // known first; otherwise an object that those links still need could be deleted
+            // this search cleans up after applications that have no routes here. The delay lets all links of the
+            // current batch arrive first; otherwise an object that those links still need could be deleted
             lookUps.later(this::findLeftovers);
             lookUps.repeat(() -> taskExecutor.runInLoop(this::resolveBalancers));
         }

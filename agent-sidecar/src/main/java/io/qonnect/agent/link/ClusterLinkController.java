@@ -51,6 +51,7 @@ public final class ClusterLinkController {
     private final StandInServiceRegistry linked;
     private final Function<AppKey, ClusterLinkApplier> appliers;
     private final ClusterLinkNamespaceManager namespaces;
+    private final LeftoverLinkObjects leftovers;
     private final Map<AppKey, State> applications = new TreeMap<>();
 
     /** Endpoints of the exported Services by application; null = they are not listed yet. */
@@ -94,13 +95,15 @@ public final class ClusterLinkController {
             ReportSink reports,
             StandInServiceRegistry linked,
             Function<AppKey, ClusterLinkApplier> appliers,
-            ClusterLinkNamespaceManager namespaces) {
+            ClusterLinkNamespaceManager namespaces,
+            LeftoverLinkObjects leftovers) {
         this.loop = loop;
         this.taskExecutor = taskExecutor;
         this.reports = reports;
         this.linked = linked;
         this.appliers = appliers;
         this.namespaces = namespaces;
+        this.leftovers = leftovers;
         loop.listen(this::changed);
     }
 
@@ -218,11 +221,26 @@ public final class ClusterLinkController {
                 namespaces.open(links.application());
             }
             applier.apply(links);
+            if (!links.routes().isEmpty()) {
+                removeLeftovers(applier, links);
+            }
             return null;
         } catch (ApiFailure | RuntimeException failure) {
             return ApiFailure.of(failure);
         } finally {
             shared.unlock();
+        }
+    }
+
+    /**
+     * Deletes the objects of an earlier agent that the links no longer have. This precedes the report of the routes,
+     * because those objects still lead calls to old copies, which the lead removes after the report.
+     */
+    private void removeLeftovers(ClusterLinkApplier applier, Links links) throws ApiFailure {
+        List<ObjectRef> left = leftovers.take(links.application());
+        if (!left.isEmpty()) {
+            applier.remember(left);
+            applier.apply(links);
         }
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.link.ClusterLinkController;
+import io.qonnect.agent.link.LeftoverLinkObjects;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.TestReconcilers;
@@ -30,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,7 @@ class ClusterLinkControllerTest {
     private static final AppKey SHOP = AppKey.parse("shop");
     private static final ObjectRef BACK = new ObjectRef("v1", "Service", "shop", "back");
     private static final ObjectRef SLICE = new ObjectRef("discovery.k8s.io/v1", "EndpointSlice", "shop", "back-0");
+    private static final ObjectRef OTHER_SLICE = new ObjectRef(SLICE.apiVersion(), SLICE.kind(), "shop", "back-1");
 
     private final InMemoryMemberApi api = new InMemoryMemberApi();
     private final SimulatedThreads threads = new SimulatedThreads();
@@ -45,21 +49,27 @@ class ClusterLinkControllerTest {
     private final OwnershipLabeler labels = new OwnershipLabeler("qonnect");
     private final ComponentReconciler reconciler = TestReconcilers.reconciler(api, labels);
     private final AgentLoop loop = new AgentLoop(reconciler, threads, reports, threads.clock(), Duration.ofMinutes(1));
-    private final ClusterLinkController controller = new ClusterLinkController(
-            loop,
-            threads,
-            reports,
-            reconciler.linkedServices(),
-            application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
-            new ClusterLinkNamespaceManager(api));
+    private ClusterLinkController controller;
     private long seq;
 
     @BeforeEach
     void frontCallsBackInAnotherCluster() {
         loop.onListed();
-        controller.listed(application -> Map.of());
+        startAgent(Map::of);
         links("far", link(SLICE), link(BACK));
         command("front", Command.Action.Run, object(new ObjectRef("v1", "ConfigMap", "shop", "front")));
+    }
+
+    private void startAgent(LeftoverLinkObjects.Search search) {
+        controller = new ClusterLinkController(
+                loop,
+                threads,
+                reports,
+                reconciler.linkedServices(),
+                application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
+                new ClusterLinkNamespaceManager(api),
+                new LeftoverLinkObjects(search));
+        controller.listed(application -> Map.of());
     }
 
     private static ObjectNode object(ObjectRef ref) {
@@ -175,19 +185,97 @@ class ClusterLinkControllerTest {
 
     @Test
     void removesWhatEarlierAgentLeft() {
-        ClusterLinkController next = new ClusterLinkController(
-                loop,
-                threads,
-                reports,
-                reconciler.linkedServices(),
-                application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
-                new ClusterLinkNamespaceManager(api));
+        startAgent(Map::of);
 
-        next.found(SHOP, List.of(SLICE, BACK));
+        controller.found(SHOP, List.of(SLICE, BACK));
         threads.pass(1_000);
 
         assertThat(api.find(SLICE)).isEmpty();
         assertThat(api.find(BACK)).isEmpty();
+    }
+
+    @Test
+    void restartedAgentRemovesOldEndpointsWhenItConfirmsNewRoutes() {
+        startAgent(() -> Map.of(SHOP, List.of(SLICE, BACK)));
+
+        links("other", link(OTHER_SLICE), link(BACK));
+
+        assertThat(reportedClusters()).containsExactly("other");
+        assertThat(api.objects).containsKeys(OTHER_SLICE, BACK).doesNotContainKey(SLICE);
+    }
+
+    @Test
+    void restartedAgentRemovesOldEndpointsWhenCallsHaveBecomeLocal() {
+        JsonNode uid = service().at("/metadata/uid");
+        startAgent(() -> Map.of(SHOP, List.of(SLICE, BACK)));
+
+        links("here");
+
+        assertThat(reportedClusters()).containsExactly("here");
+        assertThat(api.find(SLICE)).isEmpty();
+        assertThat(service().at("/metadata/uid")).isEqualTo(uid);
+    }
+
+    @Test
+    void restartedAgentKeepsObjectsForAComponentWhoseCommandFollowsTheLinks() throws ApiFailure {
+        command("front", Command.Action.Stop);
+        api.createNamespace("shop");
+        JsonNode uid = api.apply(labels.markLink(link(BACK), SHOP), true).at("/metadata/uid");
+        startAgent(() -> Map.of(SHOP, List.of(BACK)));
+
+        links("far", link(SLICE), link(BACK));
+
+        assertThat(service().at("/metadata/uid")).isEqualTo(uid);
+    }
+
+    @Test
+    void restartedAgentAddsNewEndpointsButConfirmsNoRouteWhileItCannotSearch() {
+        AtomicBoolean failing = new AtomicBoolean(true);
+        startAgent(() -> {
+            if (failing.get()) {
+                throw new ApiFailure(500, "InternalError", "the list has timed out");
+            }
+            return Map.of(SHOP, List.of(SLICE, BACK));
+        });
+
+        links("other", link(OTHER_SLICE), link(BACK));
+        assertThat(reportedClusters()).isEmpty();
+        assertThat(reports.links.orElseThrow().problem()).contains("the list has timed out");
+        assertThat(api.objects).containsKeys(SLICE, OTHER_SLICE);
+
+        failing.set(false);
+        threads.pass(10_000);
+        assertThat(reportedClusters()).containsExactly("other");
+        assertThat(api.find(SLICE)).isEmpty();
+    }
+
+    @Test
+    void restartedAgentSearchesOnceAndKeepsObjectsUntilTheirLinksArrive() {
+        AtomicInteger searches = new AtomicInteger();
+        startAgent(() -> {
+            searches.incrementAndGet();
+            return Map.of(SHOP, List.of(SLICE, BACK));
+        });
+
+        controller.accept(new Links(
+                AppKey.parse("blog"),
+                new Stamp(1, ++seq),
+                List.of(TestRecords.route("db", "db", "far", "way")),
+                List.of(),
+                List.of(SHOP),
+                List.of()));
+        assertThat(searches).hasValue(1);
+        assertThat(api.objects).containsKeys(SLICE, BACK);
+
+        links("other", link(OTHER_SLICE), link(BACK));
+        assertThat(api.find(SLICE)).isEmpty();
+        assertThat(searches).hasValue(1);
+    }
+
+    private List<String> reportedClusters() {
+        return reports.links.orElseThrow().routes().stream()
+                .map(ServiceRoute::cluster)
+                .toList();
     }
 
     @Test
