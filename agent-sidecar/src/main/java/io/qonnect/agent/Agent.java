@@ -18,7 +18,7 @@ import io.qonnect.agent.kubernetes.watch.KubeEventReader;
 import io.qonnect.agent.kubernetes.watch.MemberClusterWatch;
 import io.qonnect.agent.latency.LatencyProbe;
 import io.qonnect.agent.link.ClusterLinkController;
-import io.qonnect.agent.link.LeftoverLinkObjects;
+import io.qonnect.agent.link.LeftoverEndpoints;
 import io.qonnect.agent.link.ProbeServer;
 import io.qonnect.agent.loop.AgentLoop;
 import io.qonnect.agent.loop.ThreadedAgentTaskExecutor;
@@ -160,7 +160,7 @@ final class Agent implements AutoCloseable {
                         reconciler.linkedServices(),
                         application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
                         new ClusterLinkNamespaceManager(api),
-                        new LeftoverLinkObjects(() -> ClusterLinkObjectFinder.find(clients.calls()))));
+                        new LeftoverEndpoints(() -> ClusterLinkObjectFinder.find(clients.calls()))));
         InetSocketAddress probeAddress = settings.probeAddress();
         this.probePort = probeAddress == null ? null : new ProbeServer(probeAddress, settings.cluster());
         this.opener =

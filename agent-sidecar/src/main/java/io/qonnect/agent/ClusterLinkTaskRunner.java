@@ -7,6 +7,7 @@ import io.qonnect.agent.kubernetes.watch.ExportedServiceWatch;
 import io.qonnect.agent.link.ClusterLinkController;
 import io.qonnect.agent.link.ClusterLinkListener;
 import io.qonnect.agent.link.ExportedServiceTracker;
+import io.qonnect.agent.link.FoundLinkObject;
 import io.qonnect.agent.link.MultiClusterServiceState;
 import io.qonnect.agent.link.PeerProber;
 import io.qonnect.agent.link.ReachabilityProber;
@@ -184,8 +185,8 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
         if (!started) {
             started = true;
             watch.start();
-            // this search cleans up after applications that have no routes here. The delay lets all links of the
-            // current batch arrive first; otherwise an object that those links still need could be deleted
+            // search for leftover cross-cluster link objects after a delay, so that all links of the current batch are
+            // known first; otherwise an object that those links still need could be deleted
             lookUps.later(this::findLeftovers);
             lookUps.repeat(() -> taskExecutor.runInLoop(this::resolveBalancers));
         }
@@ -194,8 +195,9 @@ final class ClusterLinkTaskRunner implements ClusterLinkListener, AutoCloseable 
     private void findLeftovers() {
         try {
             ClusterLinkObjectFinder.find(clients.calls())
-                    .forEach((application, objects) ->
-                            taskExecutor.runInLoop(() -> linkController.found(application, objects)));
+                    .forEach((application, objects) -> taskExecutor.runInLoop(() -> linkController.found(
+                            application,
+                            objects.stream().map(FoundLinkObject::ref).toList())));
         } catch (ApiFailure failure) {
             LOG.info("the objects of links cannot be listed yet why={}", failure.getMessage());
             lookUps.later(this::findLeftovers);

@@ -3,6 +3,7 @@ package io.qonnect.agent.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.kubernetes.client.KubeHttpClient;
+import io.qonnect.agent.link.FoundLinkObject;
 import io.qonnect.agent.observe.ObjectOwner;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.agent.reconcile.api.OwnershipLabeler;
@@ -23,8 +24,8 @@ public final class ClusterLinkObjectFinder {
      * Returns the objects by application. Kinds that the cluster does not serve, or that the agent may not list, are
      * skipped.
      */
-    public static Map<AppKey, List<ObjectRef>> find(KubeHttpClient http) throws ApiFailure {
-        Map<AppKey, List<ObjectRef>> found = new TreeMap<>();
+    public static Map<AppKey, List<FoundLinkObject>> find(KubeHttpClient http) throws ApiFailure {
+        Map<AppKey, List<FoundLinkObject>> found = new TreeMap<>();
         for (LinkObjectKind kind : LinkObjectKind.values()) {
             String path = (kind.group().isEmpty() ? "/api/" : "/apis/") + kind.apiVersion() + "/" + kind.resource()
                     + "?labelSelector=" + Links.LINK.replace("/", "%2F");
@@ -48,16 +49,17 @@ public final class ClusterLinkObjectFinder {
      * Adds an object to the result, unless a controller created the object. Kubernetes copies the labels of a Service
      * to the EndpointSlices that it generates, so these slices also match the search.
      */
-    private static void add(Map<AppKey, List<ObjectRef>> found, LinkObjectKind kind, JsonNode object) {
+    private static void add(Map<AppKey, List<FoundLinkObject>> found, LinkObjectKind kind, JsonNode object) {
         ObjectOwner owner = OwnershipLabeler.ownerOf(object);
         if (DnsLabel.is(owner.application())
                 && object.at("/metadata/ownerReferences").isEmpty()) {
+            ObjectRef ref = new ObjectRef(
+                    kind.apiVersion(),
+                    kind.kind(),
+                    owner.namespace(),
+                    object.at("/metadata/name").asText());
             found.computeIfAbsent(new AppKey(owner.namespace(), owner.application()), none -> new ArrayList<>())
-                    .add(new ObjectRef(
-                            kind.apiVersion(),
-                            kind.kind(),
-                            owner.namespace(),
-                            object.at("/metadata/name").asText()));
+                    .add(FoundLinkObject.of(ref, object));
         }
     }
 }

@@ -51,7 +51,7 @@ public final class ClusterLinkController {
     private final StandInServiceRegistry linked;
     private final Function<AppKey, ClusterLinkApplier> appliers;
     private final ClusterLinkNamespaceManager namespaces;
-    private final LeftoverLinkObjects leftovers;
+    private final LeftoverEndpoints leftovers;
     private final Map<AppKey, State> applications = new TreeMap<>();
 
     /** Endpoints of the exported Services by application; null = they are not listed yet. */
@@ -96,7 +96,7 @@ public final class ClusterLinkController {
             StandInServiceRegistry linked,
             Function<AppKey, ClusterLinkApplier> appliers,
             ClusterLinkNamespaceManager namespaces,
-            LeftoverLinkObjects leftovers) {
+            LeftoverEndpoints leftovers) {
         this.loop = loop;
         this.taskExecutor = taskExecutor;
         this.reports = reports;
@@ -221,9 +221,7 @@ public final class ClusterLinkController {
                 namespaces.open(links.application());
             }
             applier.apply(links);
-            if (!links.routes().isEmpty()) {
-                removeLeftovers(applier, links);
-            }
+            removeLeftovers(applier, links);
             return null;
         } catch (ApiFailure | RuntimeException failure) {
             return ApiFailure.of(failure);
@@ -233,11 +231,11 @@ public final class ClusterLinkController {
     }
 
     /**
-     * Deletes the objects of an earlier agent that the links no longer have. This precedes the report of the routes,
-     * because those objects still lead calls to old copies, which the lead removes after the report.
+     * Deletes the endpoints of an earlier agent that the links replace. This precedes the report of the routes,
+     * because those endpoints still lead calls to old copies, which the lead removes after the report.
      */
     private void removeLeftovers(ClusterLinkApplier applier, Links links) throws ApiFailure {
-        List<ObjectRef> left = leftovers.take(links.application());
+        List<ObjectRef> left = leftovers.takeReplacedBy(links);
         if (!left.isEmpty()) {
             applier.remember(left);
             applier.apply(links);

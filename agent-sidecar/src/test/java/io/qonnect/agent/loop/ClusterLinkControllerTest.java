@@ -6,7 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.link.ClusterLinkController;
-import io.qonnect.agent.link.LeftoverLinkObjects;
+import io.qonnect.agent.link.FoundLinkObject;
+import io.qonnect.agent.link.LeftoverEndpoints;
 import io.qonnect.agent.reconcile.ComponentReconciler;
 import io.qonnect.agent.reconcile.InMemoryMemberApi;
 import io.qonnect.agent.reconcile.TestReconcilers;
@@ -60,7 +61,7 @@ class ClusterLinkControllerTest {
         command("front", Command.Action.Run, object(new ObjectRef("v1", "ConfigMap", "shop", "front")));
     }
 
-    private void startAgent(LeftoverLinkObjects.Search search) {
+    private void startAgent(LeftoverEndpoints.Search search) {
         controller = new ClusterLinkController(
                 loop,
                 threads,
@@ -68,7 +69,7 @@ class ClusterLinkControllerTest {
                 reconciler.linkedServices(),
                 application -> new ClusterLinkApplier(api, labels, application, Clock.systemUTC()),
                 new ClusterLinkNamespaceManager(api),
-                new LeftoverLinkObjects(search));
+                new LeftoverEndpoints(search));
         controller.listed(application -> Map.of());
     }
 
@@ -196,7 +197,7 @@ class ClusterLinkControllerTest {
 
     @Test
     void restartedAgentRemovesOldEndpointsWhenItConfirmsNewRoutes() {
-        startAgent(() -> Map.of(SHOP, List.of(SLICE, BACK)));
+        startAgent(ClusterLinkControllerTest::leftovers);
 
         links("other", link(OTHER_SLICE), link(BACK));
 
@@ -207,7 +208,7 @@ class ClusterLinkControllerTest {
     @Test
     void restartedAgentRemovesOldEndpointsWhenCallsHaveBecomeLocal() {
         JsonNode uid = service().at("/metadata/uid");
-        startAgent(() -> Map.of(SHOP, List.of(SLICE, BACK)));
+        startAgent(ClusterLinkControllerTest::leftovers);
 
         links("here");
 
@@ -217,15 +218,31 @@ class ClusterLinkControllerTest {
     }
 
     @Test
-    void restartedAgentKeepsObjectsForAComponentWhoseCommandFollowsTheLinks() throws ApiFailure {
-        command("front", Command.Action.Stop);
-        api.createNamespace("shop");
-        JsonNode uid = api.apply(labels.markLink(link(BACK), SHOP), true).at("/metadata/uid");
-        startAgent(() -> Map.of(SHOP, List.of(BACK)));
+    void restartedAgentRemovesOldWorkloadEntries() {
+        ObjectRef old = new ObjectRef(LinkObjectKind.WORKLOAD_ENTRY.apiVersion(), "WorkloadEntry", "shop", "back-far");
+        ObjectNode entry = link(old);
+        entry.withObject("/spec/labels").put(LinkLabels.STANDS_IN_FOR, "back");
+        links("far", entry, link(BACK));
+        startAgent(() -> Map.of(SHOP, List.of(FoundLinkObject.of(old, entry))));
 
-        links("far", link(SLICE), link(BACK));
+        links("other", link(BACK));
 
-        assertThat(service().at("/metadata/uid")).isEqualTo(uid);
+        assertThat(api.find(old)).isEmpty();
+    }
+
+    @Test
+    void restartedAgentKeepsOldEndpointsUntilTheLeadKnowsOthers() {
+        startAgent(ClusterLinkControllerTest::leftovers);
+        List<ServiceRoute> routes = List.of(
+                new ServiceRoute("back", "back", "far", "way", true, false, null),
+                TestRecords.route("back", "canary", "here", "way"),
+                TestRecords.route("db", "db", "here", "way"));
+
+        controller.accept(TestRecords.links(SHOP, new Stamp(1, ++seq), routes, List.of(link(BACK))));
+        assertThat(api.find(SLICE)).isPresent();
+
+        links("other", link(OTHER_SLICE), link(BACK));
+        assertThat(api.find(SLICE)).isEmpty();
     }
 
     @Test
@@ -235,7 +252,7 @@ class ClusterLinkControllerTest {
             if (failing.get()) {
                 throw new ApiFailure(500, "InternalError", "the list has timed out");
             }
-            return Map.of(SHOP, List.of(SLICE, BACK));
+            return leftovers();
         });
 
         links("other", link(OTHER_SLICE), link(BACK));
@@ -254,7 +271,7 @@ class ClusterLinkControllerTest {
         AtomicInteger searches = new AtomicInteger();
         startAgent(() -> {
             searches.incrementAndGet();
-            return Map.of(SHOP, List.of(SLICE, BACK));
+            return leftovers();
         });
 
         controller.accept(new Links(
@@ -270,6 +287,12 @@ class ClusterLinkControllerTest {
         links("other", link(OTHER_SLICE), link(BACK));
         assertThat(api.find(SLICE)).isEmpty();
         assertThat(searches).hasValue(1);
+    }
+
+    private static Map<AppKey, List<FoundLinkObject>> leftovers() {
+        ObjectNode slice = link(SLICE);
+        slice.withObject("/metadata/labels").put("kubernetes.io/service-name", "back");
+        return Map.of(SHOP, List.of(FoundLinkObject.of(SLICE, slice), FoundLinkObject.of(BACK, link(BACK))));
     }
 
     private List<String> reportedClusters() {
