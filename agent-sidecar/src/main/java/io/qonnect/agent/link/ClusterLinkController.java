@@ -15,6 +15,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.name.Stamp;
 import io.qonnect.kb.report.LinkReport;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,9 @@ public final class ClusterLinkController {
     /** Interval at which all objects are written again, which puts back what others have changed or deleted. */
     private static final long REFRESH_MILLIS = 60_000;
 
+    /** The time that a restore gets to send an application's links and endpoints to a restarted agent. */
+    private static final long RESTORE_MILLIS = 300_000;
+
     private static final long FIRST_RETRY_MILLIS = 100;
     private static final long MAX_RETRY_MILLIS = 10_000;
     /**
@@ -53,6 +57,9 @@ public final class ClusterLinkController {
     private final ClusterLinkNamespaceManager namespaces;
     private final LeftoverEndpoints leftovers;
     private final Map<AppKey, State> applications = new TreeMap<>();
+
+    /** The applications for which links, or their withdrawal, have arrived. */
+    private final Set<AppKey> received = new HashSet<>();
 
     /** Endpoints of the exported Services by application; null = they are not listed yet. */
     private @Nullable Function<AppKey, Map<String, ServiceEndpoints>> exports;
@@ -113,6 +120,7 @@ public final class ClusterLinkController {
      */
     public void accept(Links links) {
         AppKey application = links.application();
+        received.add(application);
         State state = state(application);
         if (!links.stamp().equals(Stamp.NONE) && links.stamp().isBelow(state.newest.stamp())) {
             LOG.warn(
@@ -139,9 +147,20 @@ public final class ClusterLinkController {
 
     /**
      * Registers routing objects, such as Services and EndpointSlices, that a previous agent process left in the
-     * cluster. They are deleted unless the application's newest {@link Links} list them.
+     * cluster. They are deleted unless the application's newest {@link Links} list them. The deletion waits if those
+     * links are missing or have an empty route, as they do during a restore.
      */
     public void found(AppKey application, Collection<ObjectRef> objects) {
+        State state = applications.get(application);
+        boolean hasEmptyRoute = state != null && state.newest.routes().stream().anyMatch(ServiceRoute::empty);
+        if (received.contains(application) && !hasEmptyRoute) {
+            deleteUnlisted(application, objects);
+        } else {
+            taskExecutor.later(RESTORE_MILLIS, () -> deleteUnlisted(application, objects));
+        }
+    }
+
+    private void deleteUnlisted(AppKey application, Collection<ObjectRef> objects) {
         State state = state(application);
         taskExecutor.work(application, () -> state.applier.remember(objects));
         state.tried = null;

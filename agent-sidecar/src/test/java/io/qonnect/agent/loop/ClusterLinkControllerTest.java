@@ -187,12 +187,46 @@ class ClusterLinkControllerTest {
     @Test
     void removesWhatEarlierAgentLeft() {
         startAgent(Map::of);
+        controller.accept(Links.none(SHOP));
 
         controller.found(SHOP, List.of(SLICE, BACK));
         threads.pass(1_000);
 
         assertThat(api.find(SLICE)).isEmpty();
         assertThat(api.find(BACK)).isEmpty();
+    }
+
+    @Test
+    void foundObjectsWaitForARestoreThatHasNotReachedTheirApplication() {
+        ObjectRef unlisted = leaveUnlistedSlice();
+
+        controller.found(SHOP, List.of(unlisted));
+
+        threads.pass(299_000);
+        assertThat(api.find(unlisted)).isPresent();
+        threads.pass(1_000);
+        assertThat(api.find(unlisted)).isEmpty();
+    }
+
+    @Test
+    void foundObjectsWaitWhileARouteIsEmpty() {
+        ObjectRef unlisted = leaveUnlistedSlice();
+        ServiceRoute empty = new ServiceRoute("back", "back", "far", "way", true, false, null);
+        controller.accept(TestRecords.links(SHOP, new Stamp(1, ++seq), List.of(empty), List.of(link(BACK))));
+
+        controller.found(SHOP, List.of(unlisted));
+
+        threads.pass(299_000);
+        assertThat(api.find(unlisted)).isPresent();
+        threads.pass(1_000);
+        assertThat(api.find(unlisted)).isEmpty();
+    }
+
+    /** Starts a new agent beside a slice that the earlier one does not write again. */
+    private ObjectRef leaveUnlistedSlice() {
+        api.make(labels.markLink(link(OTHER_SLICE), SHOP));
+        startAgent(Map::of);
+        return OTHER_SLICE;
     }
 
     @Test
