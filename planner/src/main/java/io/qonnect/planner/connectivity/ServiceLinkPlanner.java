@@ -124,8 +124,9 @@ final class ServiceLinkPlanner {
         List<ObjectNode> objects = new ArrayList<>(exportObjects());
         mesh.ifPresent(istio -> objects.addAll(istio.rules(callTargets)));
         objects.addAll(callerObjects(callTargets));
-        mesh.filter(istio -> !selects && localProviders().stream().anyMatch(istio::isCalledThroughGateway))
-                .ifPresent(istio -> objects.addAll(istio.gatewayEntries()));
+        objects.addAll(gatewayEntries().stream()
+                .filter(entry -> !objects.contains(entry))
+                .toList());
         boolean besideCopy = listed
                 || copies.holders().stream().anyMatch(this::isLocal)
                 || usage.mayReturnTo(localNetwork.cluster());
@@ -161,6 +162,17 @@ final class ServiceLinkPlanner {
         }
         mesh.ifPresent(istio -> objects.addAll(istio.plainSlices(links)));
         return objects;
+    }
+
+    /**
+     * Returns the entries through which the east-west gateway reaches the local pods while a stand-in may be in place.
+     * The entries last for the whole move, because a stand-in stays for some seconds after the links have given it up.
+     */
+    private List<ObjectNode> gatewayEntries() {
+        boolean mayHaveStandIn = !selects || (moving && !driver.findsEndpoints());
+        return mesh.filter(istio -> mayHaveStandIn && localProviders().stream().anyMatch(istio::isCalledThroughGateway))
+                .map(MeshLinkPlanner::gatewayEntries)
+                .orElse(List.of());
     }
 
     /** Gives a stand-in the annotations of its Service if an Ingress or route in this cluster may lead to the Service. */

@@ -21,6 +21,7 @@ import io.qonnect.kb.name.AppKey;
 import io.qonnect.kb.report.LinkReport;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,35 @@ class MeshLinksTest {
                         .map(entry -> entry.at("/spec/address").asText() + "*"
                                 + entry.at("/spec/weight").asInt(1)))
                 .isEqualTo(reached ? List.of("10.3.0.5*10000", "10.2.0.5*1") : List.of("10.3.0.5*10000"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reviews, Serving", "reviews, Draining", "ratings, Draining", "productpage, Draining"})
+    void gatewayReachesALeavingCopyWhenAnotherComponentOfItsServiceArrives(String lister, String state) {
+        publishSharedService(lister);
+        fixture.reports("c", "all", ServiceEndpoints.of(List.of(podOf("ratings", "10.3.0.6")), List.of()));
+
+        Links links = fixture.links(
+                "b", CALLER, "productpage#2@b:Serving", "reviews@b:Serving", "ratings@b:" + state, "ratings@c:Serving");
+
+        assertThat(entryAddresses(links)).containsOnlyOnce("10.2.0.6");
+        assertThat(links.objects()).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISTIO, Draining, true", "ISTIO, Retired, false", "ISTIO_MULTICLUSTER, Draining, false"})
+    void gatewayReachesALeavingCopyWhoseLocalCallersHaveGone(
+            ConnectivityDriverType driver, String state, boolean hasEntry) {
+        use(driver);
+
+        Links links = fixture.links("b", CALLER, "reviews@b:" + state, "reviews@c:Serving");
+
+        assertThat(entryAddresses(links).contains("10.2.0.5")).isEqualTo(hasEntry);
+    }
+
+    @Test
+    void copyThatStaysNeedsNoEntryInItsOwnCluster() {
+        assertThat(entryAddresses(fixture.links("b", CALLER, PROVIDER))).doesNotContain("10.2.0.5");
     }
 
     @Test
@@ -202,28 +232,41 @@ class MeshLinksTest {
         "Retired, false, false"
     })
     void serviceOfSeveralComponentsLeadsOnlyToCopiesThatTakeCalls(String state, boolean standby, boolean called) {
-        String all =
-                "{apiVersion: v1, kind: Service, metadata: {name: all}, spec: {selector: {role: api}, ports: [{name: http, port: 9080}]}}";
-        publish(MeshFixture.read("components: "
-                + List.of(
-                        MeshFixture.component("productpage", INJECT, ""),
-                        MeshFixture.component("reviews", "role: api", "", all),
-                        MeshFixture.component("ratings", "role: api", ""))));
-        fixture.reports(
-                "b",
-                "all",
-                ServiceEndpoints.of(List.of(podOf("reviews", "10.2.0.5"), podOf("ratings", "10.2.0.6")), List.of()));
+        publishSharedService("reviews");
         fixture.reports("b", "reviews", standby ? POD.onStandby() : POD);
         List.of("all", "reviews")
                 .forEach(service -> fixture.reports("a", service, LinkFixture.pod("10.1.0.5", "192.0.2.1")));
 
         Links links = fixture.links("a", CALLER, "ratings@b:Serving", "reviews@a:Serving", "reviews@b:" + state);
 
-        List<String> addresses = links.objects().stream()
-                .map(entry -> entry.at("/spec/address").asText())
-                .toList();
+        List<String> addresses = entryAddresses(links);
         assertThat(addresses).contains("10.2.0.6");
         assertThat(addresses.contains("10.2.0.5")).isEqualTo(called);
+    }
+
+    /** Publishes the Service {@code all} as part of a component, and reports a pod of reviews and of ratings in cluster b. */
+    private void publishSharedService(String lister) {
+        String all =
+                "{apiVersion: v1, kind: Service, metadata: {name: all}, spec: {selector: {role: api}, ports: [{name: http, port: 9080}]}}";
+        publish(MeshFixture.read("components: "
+                + Stream.of("productpage", "reviews", "ratings")
+                        .map(name -> MeshFixture.component(
+                                name,
+                                name.equals("productpage") ? INJECT : "role: api",
+                                "",
+                                name.equals(lister) ? new String[] {all} : new String[0]))
+                        .toList()));
+        fixture.reports(
+                "b",
+                "all",
+                ServiceEndpoints.of(List.of(podOf("reviews", "10.2.0.5"), podOf("ratings", "10.2.0.6")), List.of()));
+    }
+
+    private static List<String> entryAddresses(Links links) {
+        return links.objects().stream()
+                .filter(LinkObjectKind.WORKLOAD_ENTRY::isKindOf)
+                .map(entry -> entry.at("/spec/address").asText())
+                .toList();
     }
 
     private static Endpoint podOf(String component, String address) {
