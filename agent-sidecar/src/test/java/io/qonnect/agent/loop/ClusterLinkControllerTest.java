@@ -140,6 +140,20 @@ class ClusterLinkControllerTest {
     }
 
     @Test
+    void keepsServiceThatOnlyOtherClustersStillCall() {
+        command("back", Command.Action.Run, object(BACK));
+        JsonNode uid = service().at("/metadata/uid");
+        ObjectNode export = link(new ObjectRef("v1", "Service", "shop", "back-qonnect"));
+        export.withObject("/metadata/labels").put(Links.EXPORT, "back");
+
+        controller.accept(TestRecords.links(SHOP, new Stamp(1, ++seq), List.of(), List.of(export)));
+        threads.pass(1_000);
+
+        assertThat(isStandIn()).isFalse();
+        assertThat(service().at("/metadata/uid")).isEqualTo(uid);
+    }
+
+    @Test
     void reportsOldRoutesUntilNewOnesAreApplied() {
         api.refuse(new ApiFailure(
                 403, "Forbidden", "endpointslices is forbidden: User agent cannot patch resource endpointslices"));

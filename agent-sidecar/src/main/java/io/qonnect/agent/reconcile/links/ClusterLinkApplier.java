@@ -14,6 +14,7 @@ import io.qonnect.agent.reconcile.handover.HandoverPartners;
 import io.qonnect.kb.link.EndpointSliceFinder;
 import io.qonnect.kb.link.LinkObjectKind;
 import io.qonnect.kb.link.Links;
+import io.qonnect.kb.link.ServiceRoute;
 import io.qonnect.kb.name.AppKey;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +115,7 @@ public final class ClusterLinkApplier {
                 .toList();
         boolean orphaned = !unwanted.isEmpty() && links.objects().isEmpty() && isOrphaned();
         for (ObjectRef ref : unwanted) {
-            if (isCalledHere(ref, links)) {
+            if (isCalled(ref, links)) {
                 // do not delete the Service: the component takes it over, so that the Service keeps its address
                 written.put(ref, null);
             } else {
@@ -125,9 +127,13 @@ public final class ClusterLinkApplier {
         }
     }
 
-    private static boolean isCalledHere(ObjectRef ref, Links links) {
+    /** Whether an object is a Service that this cluster calls, or whose pods it exports. An east-west gateway finds exported pods through the Service itself. */
+    private static boolean isCalled(ObjectRef ref, Links links) {
+        Stream<String> exported = links.objects().stream()
+                .map(object -> object.at("/metadata/labels").path(Links.EXPORT).asText());
         return ref.kind().equals(LinkObjectKind.SERVICE.kind())
-                && links.routes().stream().anyMatch(route -> route.service().equals(ref.name()));
+                && Stream.concat(links.routes().stream().map(ServiceRoute::service), exported)
+                        .anyMatch(ref.name()::equals);
     }
 
     /** Whether the application was deleted with {@code --orphan}, which leaves its objects running. */
