@@ -81,11 +81,10 @@ public final class IstioInstaller {
                 "--values=" + folder.resolve("values.yaml"),
                 "--set=global.multiCluster.clusterName=" + name + ",global.network=" + network(name));
         addNetworkPlugin(cluster);
-        String small =
-                "--set=service.type=ClusterIP,autoscaling.enabled=false,imagePullPolicy=Never,resources.requests.cpu=10m";
-        installChart(cluster, "gateway", INGRESS, small);
+        String local = "--set=service.type=ClusterIP,autoscaling.enabled=false,imagePullPolicy=Never";
+        installChart(cluster, "gateway", INGRESS, local);
         if (layout != MeshLayout.flat) {
-            installChart(cluster, "gateway", EAST_WEST, small, "--set=networkGateway=" + name);
+            installChart(cluster, "gateway", EAST_WEST, local, "--set=networkGateway=" + name);
             ObjectNode passThrough =
                     yaml(Folders.read(images.programs().source("samples/multicluster/expose-services.yaml")));
             api.create(GATEWAYS, NAMESPACE, passThrough.put("apiVersion", GATEWAYS.apiVersion()));

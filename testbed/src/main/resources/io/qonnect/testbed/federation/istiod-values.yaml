@@ -1,6 +1,7 @@
 autoscaleEnabled: false
+# istiod and the gateways keep Istio's CPU requests, by which a busy node shares its time between them and the sidecars.
 resources:
-  requests: {cpu: 50m, memory: 128Mi}
+  requests: {memory: 128Mi}
 # The namespaces of applications refuse the privileged container istio-init.
 cni: {enabled: true}
 # Upstream Envoy lacks Istio's filters for metrics, metadata and ALPN.
