@@ -204,8 +204,10 @@ final class MeshShop {
     }
 
     private static String container(String name, String variables) {
-        return "{name: %1$s, image: 'istio/examples-bookinfo-details-v1:1.20.3', args: [%1$s], env: [%2$s], resources: {requests: {cpu: 10m, memory: 16Mi}}}"
-                .formatted(name, variables);
+        // a caller that waits for CPU time behind starting sidecars would report its own delay as a failed call
+        String cpu = CALLERS.contains(name) ? "250m" : "10m";
+        return "{name: %1$s, image: 'istio/examples-bookinfo-details-v1:1.20.3', args: [%1$s], env: [%2$s], resources: {requests: {cpu: %3$s, memory: 16Mi}}}"
+                .formatted(name, variables, cpu);
     }
 
     private static String service(String name, String selector, String protocol, int port) {
