@@ -215,7 +215,10 @@ final class Fleet {
         }
     }
 
-    /** Waits until each Deployment is available in exactly the given cluster and exists in no other. */
+    /**
+     * Waits until each Deployment is available in exactly the given cluster and exists in no other. The lead learns
+     * of that later, so a test that reads the state of a new copy also needs {@link #publishServing}.
+     */
     void awaitPlaced(String namespace, Map<String, String> places) {
         Map<String, Set<String>> wanted = new TreeMap<>();
         places.forEach((name, cluster) -> wanted.put(name, Set.of(cluster)));

@@ -124,7 +124,7 @@ class OperateIT {
         List<App> apps = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             App app = App.named("load-" + i).component("web", "cloud").wish("performance", 1);
-            fleet.publish(app);
+            fleet.publishServing(app, 1);
             apps.add(app);
         }
         App other = App.named("undisturbed").component("web", "cloud");
