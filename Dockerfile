@@ -2,8 +2,8 @@
 #   docker build --target agent -t REGISTRY/qonnect-agent:VERSION .
 # Each chart has its own image, so that edge clusters do not pull the libraries of leads and Streams.
 
-# Any image with a shell and Java 17 or later will do.
-ARG JAVA_IMAGE=docker.io/library/eclipse-temurin:17.0.21_9-jre-noble
+# Any image with a shell and Java 25 or later will do.
+ARG JAVA_IMAGE=docker.io/library/eclipse-temurin:25.0.3_9-jre-noble
 # Any image with restic 0.18.1, busybox and a /tmp will do.
 ARG RESTIC_IMAGE=docker.io/restic/restic:0.18.1
 
@@ -22,7 +22,7 @@ FROM java AS agent
 COPY agent-sidecar/target/lib agent-sidecar/target/lib
 COPY agent-sidecar/src/main/jvm agent-sidecar/src/main/jvm
 COPY agent-sidecar/target/*.jar agent-sidecar/target/classes.lst agent-sidecar/target/
-RUN cd agent-sidecar/target && java -Xshare:dump -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx256m \
+RUN cd agent-sidecar/target && java -Xshare:dump --enable-native-access=ALL-UNNAMED -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx256m \
     -XX:SharedClassListFile=classes.lst -XX:SharedArchiveFile=classes.jsa -cp "$(ls "$PWD"/*.jar)"
 USER 10001
 ENTRYPOINT []
@@ -46,7 +46,7 @@ COPY gateway/target/*.jar gateway/target/classes.lst gateway/target/
 COPY signals/target/*.jar signals/target/classes.lst signals/target/
 COPY routes/target/*.jar routes/target/classes.lst routes/target/
 COPY streams/target/*.jar streams/target/classes.lst streams/target/
-RUN for module in routes streams signals gateway; do cd "/opt/qonnect/$module/target" && java -Xshare:dump -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx256m \
+RUN for module in routes streams signals gateway; do cd "/opt/qonnect/$module/target" && java -Xshare:dump --enable-native-access=ALL-UNNAMED -XX:+UseG1GC -XX:TieredStopAtLevel=1 -Xmx256m \
     -XX:SharedClassListFile=classes.lst -XX:SharedArchiveFile=classes.jsa -cp "$(ls "$PWD"/*.jar)" || exit; done
 USER 10001
 ENTRYPOINT []

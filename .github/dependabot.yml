@@ -10,9 +10,6 @@ updates:
       kubernetes: {patterns: ['io.kubernetes:*']}
       etcd-transport: {patterns: ['io.etcd:*', 'io.grpc:*', 'io.netty:*', 'io.vertx:*', 'com.google.protobuf:*']}
       others: {patterns: ['*'], update-types: [minor, patch]}
-    ignore:
-      # newer versions need a JDK newer than 17
-      - {dependency-name: 'com.google.errorprone:error_prone_core', versions: ['>= 2.43']}
   - package-ecosystem: github-actions
     directory: /
     schedule: {interval: weekly}

@@ -4,7 +4,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 for program in kind kubectl helm java; do
-  command -v $program >/dev/null || { echo "$program is missing. This script needs kind, kubectl, Helm and Java 17." >&2; exit 2; }
+  command -v $program >/dev/null || { echo "$program is missing. This script needs kind, kubectl, Helm and Java 25." >&2; exit 2; }
 done
 
 # All clusters of kind share one network, so their nodes reach each other.

@@ -104,7 +104,7 @@
         <executions>
           <execution><id>keycloak</id><phase>pre-integration-test</phase><goals><goal>unpack</goal></goals>
             <configuration><outputDirectory>${project.build.directory}/keycloak</outputDirectory><artifactItems><artifactItem>
-              <groupId>org.keycloak</groupId><artifactId>keycloak-quarkus-dist</artifactId><version>26.5.6</version><type>tar.gz</type>
+              <groupId>org.keycloak</groupId><artifactId>keycloak-quarkus-dist</artifactId><version>26.7.3</version><type>tar.gz</type>
             </artifactItem></artifactItems></configuration></execution></executions></plugin></plugins></build>
     </profile>
     <!-- -Dit.test applies to every execution regardless of its includes, so only one may run tests. -->

@@ -15,22 +15,23 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix: {jdk: [17, 25]}
     steps:
       - uses: actions/checkout@v5.0.0
         with: {persist-credentials: false}
       - uses: actions/setup-java@v5.0.0
-        with: {distribution: temurin, java-version: '${{ matrix.jdk }}', cache: maven}
+        with: {distribution: temurin, java-version: '25', cache: maven}
+      - uses: actions/setup-node@v5.0.0
+        with: {node-version: '26'}
+      - uses: actions/setup-python@v6.0.0
+        with: {python-version: '3.15'}
       - uses: actions/cache@v4.3.0
         with:
           path: ~/.cache/qonnect/tools
-          key: ${{ matrix.jdk }}-${{ hashFiles('testbed/src/**/go.sum') }}
+          key: tools-${{ hashFiles('testbed/src/**/go.sum') }}
       - run: .ci/run
       - uses: actions/upload-artifact@v4.6.2
         if: failure()
-        with: {name: 'reports-${{ matrix.jdk }}', path: '**/target/**/*-reports'}
+        with: {name: reports, path: '**/target/**/*-reports'}
 
   parts:
     if: inputs.all || github.event_name == 'schedule'
@@ -55,7 +56,7 @@ jobs:
         # the upgrade tests build released versions from the history
         with: {fetch-depth: 0, persist-credentials: false}
       - uses: actions/setup-java@v5.0.0
-        with: {distribution: temurin, java-version: '17', cache: maven}
+        with: {distribution: temurin, java-version: '25', cache: maven}
       # built tools and releases
       - uses: actions/cache@v4.3.0
         with:
@@ -78,7 +79,7 @@ jobs:
       - uses: actions/checkout@v5.0.0
         with: {persist-credentials: false}
       - uses: actions/setup-java@v5.0.0
-        with: {distribution: temurin, java-version: '17', cache: maven}
+        with: {distribution: temurin, java-version: '25', cache: maven}
       - run: ./qonnect simulate --seeds random:5000
       - run: ./qonnect simulate --scenario spread --seeds random:1000
       - run: ./qonnect simulate --scenario load --seeds random:1000

@@ -8,12 +8,12 @@ class Qonnect < Formula
   license "Apache-2.0"
 
   depends_on "etcd"
-  depends_on "openjdk@21"
+  depends_on "openjdk@25"
 
   def install
     rm_r Dir["libexec/Linux-*"]
     libexec.install Dir["*"]
-    env = Language::Java.overridable_java_home_env("21").merge(QONNECT_PROGRAM: "qonnect")
+    env = Language::Java.overridable_java_home_env("25").merge(QONNECT_PROGRAM: "qonnect")
     (bin/"qonnect").write_env_script libexec/"bin/qonnect", env
   end
 

@@ -10,7 +10,7 @@ spec:
   description: |
     Publishes applications to a QONNECT federation, shows where their components run, and explains why.
   caveats: |
-    On macOS, Java 17 or later must be installed.
+    On macOS, Java 25 or later must be installed.
   platforms:
     - selector: {matchLabels: {os: linux, arch: amd64}}
       uri: @URL@/qonnect-@VERSION@-linux-amd64.tar.gz

@@ -12,7 +12,7 @@
   <logger name="org.apache.kafka.clients.Metadata" level="OFF"/>
   <logger name="org.apache.kafka.clients.admin.internals.AdminMetadataManager" level="OFF"/>
   <!-- warns about duplicate client ids, which occur only in tests -->
-  <logger name="org.apache.kafka.common.utils.AppInfoParser" level="ERROR"/>
+  <logger name="org.apache.kafka.common.utils.internals.AppInfoParser" level="ERROR"/>
   <logger name="org.apache.camel" level="WARN"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.vertx" level="WARN"/>

@@ -7,6 +7,6 @@
   <!-- Kafka logs an error whenever SizeLimitedConsumer ends a full poll -->
   <logger name="org.apache.kafka.clients.consumer.internals.CompletedFetch" level="OFF"/>
   <!-- the ids of clients meet within one JVM only in tests -->
-  <logger name="org.apache.kafka.common.utils.AppInfoParser" level="ERROR"/>
+  <logger name="org.apache.kafka.common.utils.internals.AppInfoParser" level="ERROR"/>
   <root level="INFO"><appender-ref ref="ERR"/></root>
 </configuration>

@@ -1,6 +1,6 @@
 module qonnect.io/test/dex
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/dexidp/dex v2.13.0+incompatible

@@ -1,6 +1,6 @@
 module io.qonnect/flux
 
-go 1.26.0
+go 1.27.0
 
 tool (
 	github.com/fluxcd/kustomize-controller

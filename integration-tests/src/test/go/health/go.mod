@@ -1,6 +1,6 @@
 module io.qonnect/health
 
-go 1.26
+go 1.27.0
 
 require (
 	github.com/yuin/gopher-lua v1.1.2

@@ -272,7 +272,7 @@ final class Agent implements AutoCloseable {
             return false;
         }
         if (!reports.isTopicWritable()) {
-            var unused = closed.await(TOPIC_POLL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = closed.await(TOPIC_POLL_MILLIS, TimeUnit.MILLISECONDS);
             return false;
         }
         if (watchesListed.getCount() > 0) {
@@ -300,7 +300,7 @@ final class Agent implements AutoCloseable {
             return true;
         } catch (ApiFailure failure) {
             LOG.info("the inventories cannot be read yet, trying again why={}", failure.getMessage());
-            var unused = closed.await(1, TimeUnit.SECONDS);
+            var _ = closed.await(1, TimeUnit.SECONDS);
             return false;
         }
     }

@@ -84,7 +84,7 @@ final class ApiServerProbe {
             }
             reachable = answered || livez.getAsBoolean();
             long interval = answered && idle.getAsBoolean() ? IDLE_PROBE_MILLIS : PROBE_MILLIS;
-            var unused = wakeUps.tryAcquire(reachable ? interval : RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = wakeUps.tryAcquire(reachable ? interval : RETRY_MILLIS, TimeUnit.MILLISECONDS);
             wakeUps.drainPermits();
         }
     }

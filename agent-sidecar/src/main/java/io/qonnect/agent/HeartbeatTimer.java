@@ -41,7 +41,7 @@ final class HeartbeatTimer {
     /** Starts the heartbeats; the first one is sent at once. */
     void start(Duration every) {
         answeredAt = System.nanoTime();
-        var unused = thread.scheduleWithFixedDelay(this::sendHeartbeat, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::sendHeartbeat, 0, every.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void stop() {

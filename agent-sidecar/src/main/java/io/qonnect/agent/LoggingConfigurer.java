@@ -27,7 +27,7 @@ final class LoggingConfigurer {
             entry("org.apache.kafka.clients.Metadata", Level.OFF),
             // this logger warns about duplicate client ids, which occur only in tests that run several agents in one
             // JVM
-            entry("org.apache.kafka.common.utils.AppInfoParser", Level.ERROR));
+            entry("org.apache.kafka.common.utils.internals.AppInfoParser", Level.ERROR));
 
     private LoggingConfigurer() {}
 

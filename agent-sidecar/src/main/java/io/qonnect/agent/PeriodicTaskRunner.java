@@ -41,7 +41,7 @@ final class PeriodicTaskRunner implements Executor, AutoCloseable {
 
     void later(Runnable task) {
         long pause = ThreadLocalRandom.current().nextLong(roundMillis * 4 / 5, roundMillis * 6 / 5);
-        var unused = executor.schedule(() -> runLogged(task), pause, TimeUnit.MILLISECONDS);
+        var _ = executor.schedule(() -> runLogged(task), pause, TimeUnit.MILLISECONDS);
     }
 
     void repeat(Runnable task) {

@@ -187,8 +187,7 @@ public final class CommandExecutor {
             if (gatewayCall.isPresent()) {
                 commands.forEach(CommandExecutor::refuseLocalOptions);
             }
-            TemplateOutput.install(
-                    commands.get(commands.size() - 1), gatewayCall.isPresent() ? TEMPLATES_IN_GATEWAY : TextLimit.NONE);
+            TemplateOutput.install(commands.getLast(), gatewayCall.isPresent() ? TEMPLATES_IN_GATEWAY : TextLimit.NONE);
             return new CommandLine.RunLast().execute(parsed);
         } catch (OutputClosedException closed) {
             return ExitCode.UNREAD;

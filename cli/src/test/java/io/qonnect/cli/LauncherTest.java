@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -50,13 +51,12 @@ class LauncherTest {
             "tail",
             "tr");
     private static final Map<String, String> PROGRAMS = Map.of(
-            "java 11", "echo 'openjdk version \"11.0.2\"' >&2",
-            "java 17", "[ \"$1\" != -version ] || echo 'openjdk version \"17.0.1\"' >&2; printf '%s\\n' \"$@\"",
+            "java 17", "echo 'openjdk version \"17.0.2\"' >&2",
+            "java 25", "[ \"$1\" != -version ] || echo 'openjdk version \"25.0.1\"' >&2; printf '%s\\n' \"$@\"",
             "javac", ":",
-            "mvn 3.6.3", "echo 'Apache Maven 3.6.3'",
-            "mvn fails", "echo 'Apache Maven 3.9.1'; [ \"$1\" = -version ] || { echo no network; exit 1; }",
+            "mvn fails", "echo 'Apache Maven 3.10.1'; [ \"$1\" = -version ] || { echo no network; exit 1; }",
             "mvn full",
-                    "echo 'Apache Maven 3.9.1'; [ \"$1\" = -version ] || { echo No space left on device; exit 1; }");
+                    "echo 'Apache Maven 3.10.1'; [ \"$1\" = -version ] || { echo No space left on device; exit 1; }");
 
     @TempDir
     Path folder;
@@ -80,22 +80,41 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        ''                          | Java is missing. Install a JDK of version 17 or later (Debian: apt-get install
-        java 11                     | Java is of version 11 (
-        java 17                     | Only a Java runtime is here; building needs a JDK (Debian: apt-get install
-        java 17, javac              | Maven is missing; building needs version 3.8.7 or later (Debian: apt-get install
-        java 17, javac, mvn 3.6.3   | Maven is of version 3.6.3 (
-        java 17, javac, mvn fails   | The build failed. Read
-        java 17, javac, mvn full    | The disk is full: free some space
+        ''                          | Java is missing. Install a JDK of version 25 or later (Debian 13: apt-get install
+        java 17                     | Java is of version 17 (
+        java 25                     | Only a Java runtime is here; building needs a JDK (Debian 13: apt-get install
+        java 25, javac, mvn fails   | The build failed. Read
+        java 25, javac, mvn full    | The disk is full: free some space
         """)
     void namesMissingToolAndRemedy(String programs, String expected) throws Exception {
         install(programs);
         assertThat(run(root.resolve("qonnect"), 3).lines()).last().asString().startsWith(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({", the wrapper", "3.8.7, the wrapper", "3.9.16, the wrapper", "3.10.0, mvn", "4.0.0-rc-4, mvn"})
+    void buildsWithTheWrapperUnlessMavenIsNewEnough(@Nullable String installed, String builder) throws Exception {
+        install("java 25, javac");
+        script("mvnw", "echo the wrapper; exit 1");
+        Files.move(bin.resolve("mvnw"), root.resolve("mvnw"));
+        if (installed != null) {
+            script("mvn", "[ \"$1\" = -version ] || { echo mvn; exit 1; }; echo Apache Maven " + installed);
+        }
+        run(root.resolve("qonnect"), 3);
+        assertThat(root.resolve("cli/target/build.log")).hasContent(builder);
+    }
+
+    @Test
+    void refusesAJavaThatAnEarlierVersionAccepted() throws Exception {
+        built("cli");
+        install("java 17");
+        Files.writeString(root.resolve("cli/target/java"), bin.resolve("java").toRealPath() + "\n");
+        assertThat(run(root.resolve("qonnect"), 3, "get", "apps")).startsWith("Java is of version 17 (");
+    }
+
     @Test
     void reportsReadOnlyProjectFolder() throws Exception {
-        install("java 17, javac, mvn fails");
+        install("java 25, javac, mvn fails");
         Files.createDirectory(root.resolve("cli"));
         Files.createFile(root.resolve("cli/target"));
         assertThat(run(root.resolve("qonnect"), 3).lines())
@@ -137,7 +156,7 @@ class LauncherTest {
         built();
         script(
                 "java",
-                "[ \"$1\" != -version ] || echo ' version \"17\"'; echo \"${LC_ALL:-$LC_MESSAGES}"
+                "[ \"$1\" != -version ] || echo ' version \"25\"'; echo \"${LC_ALL:-$LC_MESSAGES}"
                         + " ${LC_CTYPE:-$LANG}\"");
         environment = Map.of(variable, "es_ES.UTF-8");
         assertThat(run(root.resolve("qonnect"), 0, "get", "apps")).isEqualTo("C es_ES.UTF-8\n");
@@ -149,7 +168,7 @@ class LauncherTest {
     void setsLocaleForNonAsciiFileNames(String characters, String expected) throws Exception {
         built();
         script("locale", "[ \"$1\" != charmap ] || echo " + characters);
-        script("java", "[ \"$1\" != -version ] || echo ' version \"17\"'; echo \"$LC_CTYPE\"");
+        script("java", "[ \"$1\" != -version ] || echo ' version \"25\"'; echo \"$LC_CTYPE\"");
         environment = Map.of("LC_ALL", "de_DE");
         assertThat(run(root.resolve("qonnect"), 0, "get", "apps")).isEqualTo(expected + "\n");
     }
@@ -161,7 +180,7 @@ class LauncherTest {
         script("locale", "echo ANSI_X3.4-1968");
         script(
                 "java",
-                "[ \"$1\" != -version ] || { echo ' version \"17\"'; exit; }; exec " + System.getProperty("java.home")
+                "[ \"$1\" != -version ] || { echo ' version \"25\"'; exit; }; exec " + System.getProperty("java.home")
                         + "/bin/java -XshowSettings:properties -version");
         environment = Map.of("LC_ALL", "C");
         assertThat(run(root.resolve("qonnect"), 0, "get", "apps")).contains("sun.jnu.encoding = UTF-8\n");
@@ -217,7 +236,7 @@ class LauncherTest {
         }
         script(
                 "mvn",
-                "echo Apache Maven 3.9.1; [ \"$1\" = -version ] || for jar in cli/target/cli-1.jar"
+                "echo Apache Maven 3.10.1; [ \"$1\" = -version ] || for jar in cli/target/cli-1.jar"
                         + " cli/target/lib/*.jar; do printf new >$jar; done");
         Files.createFile(root.resolve("pom.xml"));
         Files.setLastModifiedTime(
@@ -237,10 +256,10 @@ class LauncherTest {
      */
     @Test
     void concurrentCommandsBuildOnce() throws Exception {
-        install("java 17, javac");
+        install("java 25, javac");
         script(
                 "mvn",
-                "echo Apache Maven 3.9.1; [ \"$1\" != -version ] || exit 0; echo >>../builds; while [ ! -f ../go ]; do"
+                "echo Apache Maven 3.10.1; [ \"$1\" != -version ] || exit 0; echo >>../builds; while [ ! -f ../go ]; do"
                         + " sleep 0.05; done; mkdir -p cli/target/lib; echo >cli/target/cli-1.jar");
         Process first = start(root.resolve("qonnect"), "get", "apps");
         BufferedReader said = first.inputReader(StandardCharsets.UTF_8);
@@ -264,7 +283,7 @@ class LauncherTest {
 
     @Test
     void runsAsInTheManualFromTheFolderOfARelease() throws Exception {
-        install("java 17");
+        install("java 25");
         Path release = Files.createDirectories(folder.resolve("release"));
         Path launcher = Files.move(root.resolve("qonnect"), release.resolve("qonnect"));
         Path jar = Files.createDirectories(release.resolve("libexec/lib")).resolveSibling("cli-1.jar");
@@ -276,7 +295,7 @@ class LauncherTest {
 
     @Test
     void listsClassesAgainAfterAnUpgradeInPlace() throws Exception {
-        install("java 17");
+        install("java 25");
         Path launcher = Files.move(root.resolve("qonnect"), bin.resolve("qonnect"));
         Path jar = Files.createDirectories(folder.resolve("libexec/lib")).resolveSibling("cli-1.jar");
         environment = Map.of("XDG_CACHE_HOME", folder.resolve("cache").toString());
@@ -289,7 +308,7 @@ class LauncherTest {
     }
 
     private void built() throws IOException {
-        install("java 17");
+        install("java 25");
         built("cli");
     }
 

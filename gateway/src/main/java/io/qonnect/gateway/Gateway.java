@@ -150,7 +150,7 @@ public final class Gateway implements AutoCloseable {
     /** Waits until {@link #isReady}. */
     public void awaitReady() throws InterruptedException {
         while (!isReady()) {
-            var unused = models.present().await(state -> models.present().currentAt(), Duration.ofMinutes(1));
+            var _ = models.present().await(state -> models.present().currentAt(), Duration.ofMinutes(1));
         }
     }
 

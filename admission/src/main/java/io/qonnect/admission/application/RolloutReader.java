@@ -106,8 +106,8 @@ final class RolloutReader {
         for (LocatedValue item : at.items()) {
             wave(item).filter(wave -> grows(item, wave, waves)).ifPresent(waves::add);
         }
-        if (!waves.isEmpty() && waves.get(waves.size() - 1).equals(RolloutSpec.Wave.ALL)) {
-            waves.remove(waves.size() - 1);
+        if (!waves.isEmpty() && waves.getLast().equals(RolloutSpec.Wave.ALL)) {
+            waves.removeLast();
         }
         return waves;
     }

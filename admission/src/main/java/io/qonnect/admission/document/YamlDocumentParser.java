@@ -79,7 +79,7 @@ final class YamlDocumentParser {
                 // the buffer holds the whole text, because the parser fails when a refill splits a surrogate pair
                 .setBufferSize(text.length() + 16)
                 .build();
-        return new Parse(settings).parseString(TabReplacer.separateBySpaces(text, settings));
+        return new Parse(settings).parseString(text);
     }
 
     private void handleEvent(Event event) {

@@ -73,9 +73,7 @@ public record YamlSpan(Form form, int start, int end, String text, List<YamlSpan
                     CollectionStartEvent opening = open.pop();
                     List<YamlSpan> children = levels.pop();
                     // the parser ends a block where the next value begins, after any comments
-                    int last = opening.isFlow()
-                            ? end
-                            : children.get(children.size() - 1).end();
+                    int last = opening.isFlow() ? end : children.getLast().end();
                     levels.element()
                             .add(new YamlSpan(
                                     form(opening), index(indexes, opening.getStartMark()), last, "", children));

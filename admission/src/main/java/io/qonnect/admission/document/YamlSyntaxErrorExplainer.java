@@ -25,7 +25,7 @@ final class YamlSyntaxErrorExplainer {
                 .skip(Math.max(0, line - 2))
                 .limit(Math.min(2, line))
                 .toList();
-        String own = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+        String own = lines.isEmpty() ? "" : lines.getLast();
         String found = SafeText.plain(error.lines().findFirst().orElse(""));
         if (SecretDetector.mayBeIn(text)) {
             found = withoutInput(error);

@@ -185,8 +185,7 @@ public final class ReadingParser {
                     "Write component: shop/web"));
             return Optional.empty();
         }
-        return Optional.of(
-                new AppKey(parts.get(0), parts.get(parts.size() - 2)).component(parts.get(parts.size() - 1)));
+        return Optional.of(new AppKey(parts.get(0), parts.get(parts.size() - 2)).component(parts.getLast()));
     }
 
     private Optional<String> source(LocatedValue at) {

@@ -116,7 +116,7 @@ final class ColumnLayout {
     private Optional<Integer> finest(List<Integer> columns, Pattern name) {
         return columns.stream()
                 .filter(column -> table.isNamed(column, name))
-                .max(Comparator.comparing(
+                .max(Comparator.comparingInt(
                         (Integer column) -> table.distinctCells(column).size()));
     }
 

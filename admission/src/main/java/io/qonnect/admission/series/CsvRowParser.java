@@ -69,8 +69,8 @@ final class CsvRowParser {
                         return plain.equals(cell) ? cell : plain;
                     }));
                 }
-                while (!cells.isEmpty() && cells.get(cells.size() - 1).isEmpty()) {
-                    cells.remove(cells.size() - 1);
+                while (!cells.isEmpty() && cells.getLast().isEmpty()) {
+                    cells.removeLast();
                 }
                 if (!cells.isEmpty()) {
                     rows.add(new Row(line, List.copyOf(cells)));

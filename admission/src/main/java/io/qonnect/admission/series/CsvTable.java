@@ -109,7 +109,7 @@ record CsvTable(char separator, Row header, List<Row> rows) {
     private static List<CsvTable> splitAtHeaders(char separator, Row firstHeader, List<Row> rows) {
         List<CsvTable> tables = new ArrayList<>(List.of(new CsvTable(separator, firstHeader, new ArrayList<>())));
         for (Row row : rows) {
-            CsvTable table = tables.get(tables.size() - 1);
+            CsvTable table = tables.getLast();
             if (row.cells().equals(table.header.cells())) {
                 continue;
             }

@@ -55,7 +55,7 @@ final class TimeCellParser {
         orderIsGuessed = fit == 0 && !byDay.equals(byMonth);
         newestFirst = written(samples.get(0))
                 .clock()
-                .isAfter(written(samples.get(samples.size() - 1)).clock());
+                .isAfter(written(samples.getLast()).clock());
     }
 
     private static Map<String, CellTimestamp> parse(List<String> cells, boolean monthFirst, boolean plain) {

@@ -99,7 +99,7 @@ final class ZoneCalendarBuilder {
                 intervals.add(new Interval(row.from(), until, row.value()));
             }
         }
-        Sample last = rows.get(rows.size() - 1);
+        Sample last = rows.getLast();
         return new ZoneCalendar(intervals, (changes || options.hold()) && last.hasValue() && last.until() == null);
     }
 
@@ -111,7 +111,7 @@ final class ZoneCalendarBuilder {
     private List<Sample> withoutRepetitions(List<Sample> all) {
         List<Sample> rows = new ArrayList<>();
         for (Sample row : all) {
-            Sample before = rows.isEmpty() ? null : rows.get(rows.size() - 1);
+            Sample before = rows.isEmpty() ? null : rows.getLast();
             if (before == null || !before.from().equals(row.from())) {
                 rows.add(row);
             } else if (!before.hasValue()) {

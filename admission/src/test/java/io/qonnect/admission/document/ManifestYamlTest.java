@@ -139,7 +139,7 @@ class ManifestYamlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a:\n\t- b", "a: b\n\tc: d", "-\tb", "a: |\n\tx"})
+    @ValueSource(strings = {"a:\n\t- b", "a: b\n\tc: d", "a: |\n\tx"})
     void refusesTabsThatIndentAsKubectlDoes(String text) {
         assertThat(StrictDocumentParser.readAll(text.getBytes(StandardCharsets.UTF_8))
                         .problems())

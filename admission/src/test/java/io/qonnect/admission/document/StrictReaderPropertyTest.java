@@ -94,36 +94,26 @@ class StrictReaderPropertyTest {
 
     private static JsonNode value(Random random, int depth) {
         var nodes = Json.mapper().getNodeFactory();
-        switch (depth > 4 ? random.nextInt(5) : random.nextInt(7)) {
-            case 0 -> {
-                return nodes.numberNode(random.nextLong());
-            }
-            case 1 -> {
-                return nodes.numberNode(random.nextDouble() * random.nextInt());
-            }
-            case 2 -> {
-                return nodes.booleanNode(random.nextBoolean());
-            }
-            case 3 -> {
-                return nodes.textNode("a\t\"\\/\u0001😀 é~".repeat(random.nextInt(3)));
-            }
-            case 4 -> {
-                return nodes.textNode(Integer.toString(random.nextInt()));
-            }
+        return switch (depth > 4 ? random.nextInt(5) : random.nextInt(7)) {
+            case 0 -> nodes.numberNode(random.nextLong());
+            case 1 -> nodes.numberNode(random.nextDouble() * random.nextInt());
+            case 2 -> nodes.booleanNode(random.nextBoolean());
+            case 3 -> nodes.textNode("a\t\"\\/\u0001😀 é~".repeat(random.nextInt(3)));
+            case 4 -> nodes.textNode(Integer.toString(random.nextInt()));
             case 5 -> {
                 var list = nodes.arrayNode();
                 for (int i = random.nextInt(4); i > 0; i--) {
                     list.add(value(random, depth + 1));
                 }
-                return list;
+                yield list;
             }
             default -> {
                 var object = nodes.objectNode();
                 for (int i = random.nextInt(4); i > 0; i--) {
                     object.set("k" + random.nextInt() + "\n: ", value(random, depth + 1));
                 }
-                return object;
+                yield object;
             }
-        }
+        };
     }
 }

@@ -65,24 +65,20 @@ class DecoderPropertyTest {
     private static byte[] spoilt(byte[] bytes, Random random) {
         int from = random.nextInt(bytes.length + 1);
         int to = Math.min(bytes.length, from + random.nextInt(8));
-        switch (random.nextInt(5)) {
-            case 0 -> {
-                return Arrays.copyOf(bytes, from);
-            }
-            case 1 -> {
-                return joined(Arrays.copyOf(bytes, from), new byte[0], Arrays.copyOfRange(bytes, to, bytes.length));
-            }
+        return switch (random.nextInt(5)) {
+            case 0 -> Arrays.copyOf(bytes, from);
+            case 1 -> joined(Arrays.copyOf(bytes, from), new byte[0], Arrays.copyOfRange(bytes, to, bytes.length));
             case 2 -> {
                 int again = random.nextInt(bytes.length + 1);
                 byte[] part = Arrays.copyOfRange(bytes, again, Math.min(bytes.length, again + random.nextInt(60)));
-                return joined(Arrays.copyOf(bytes, from), part, Arrays.copyOfRange(bytes, from, bytes.length));
+                yield joined(Arrays.copyOf(bytes, from), part, Arrays.copyOfRange(bytes, from, bytes.length));
             }
             default -> {
                 byte[] bit = BITS[random.nextInt(BITS.length)];
                 int rest = random.nextBoolean() ? from : to;
-                return joined(Arrays.copyOf(bytes, from), bit, Arrays.copyOfRange(bytes, rest, bytes.length));
+                yield joined(Arrays.copyOf(bytes, from), bit, Arrays.copyOfRange(bytes, rest, bytes.length));
             }
-        }
+        };
     }
 
     private static byte[] joined(byte[] a, byte[] b, byte[] c) {

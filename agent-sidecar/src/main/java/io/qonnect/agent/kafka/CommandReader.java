@@ -216,7 +216,7 @@ public final class CommandReader implements Runnable, AutoCloseable {
             LOG.debug("the command reader is closing topic={}", partition.topic());
         } catch (KafkaException unanswered) {
             logFailure(unanswered);
-            var unused = closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = closed.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -270,7 +270,7 @@ public final class ReportProducer implements ReportSink, AutoCloseable {
         }
         waiting.remove(key);
         try {
-            var unused = send(key, report);
+            var _ = send(key, report);
         } catch (KafkaException refused) {
             failed(key, report, refused);
         }

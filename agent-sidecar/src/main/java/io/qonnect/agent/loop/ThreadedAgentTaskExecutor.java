@@ -71,7 +71,7 @@ public final class ThreadedAgentTaskExecutor implements AgentTaskExecutor, AutoC
 
     @Override
     public void later(long millis, Runnable task) {
-        var unused = loop.schedule(logged(task), millis, TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(logged(task), millis, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class ThreadedAgentTaskExecutor implements AgentTaskExecutor, AutoC
                     .getOrDefault(application, CompletableFuture.completedFuture(null))
                     .thenRunAsync(logged(task), workers);
             lastTasks.put(application, tail);
-            var unused = tail.whenComplete((done, error) -> ended(application, tail, error));
+            var _ = tail.whenComplete((done, error) -> ended(application, tail, error));
         }
     }
 

@@ -13,7 +13,7 @@ public final class WatchFeed {
 
     public static void pod(AgentLoop loop, JsonNode object, boolean deleted) {
         PodView pod = KubeObjectViewMapper.pod(object);
-        var unused = deleted ? loop.watched().podGone(pod.id()) : loop.watched().pod(pod);
+        var _ = deleted ? loop.watched().podGone(pod.id()) : loop.watched().pod(pod);
         loop.onChanged(pod.owner());
     }
 

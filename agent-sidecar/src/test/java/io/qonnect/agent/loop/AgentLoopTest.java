@@ -56,7 +56,7 @@ class AgentLoopTest {
         loop.onCommand(command(SECOND, 4, Command.Action.Stop));
         threads.pass(60_000);
         assertThat(api.namespace("shared")).isEmpty();
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Gone);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Gone);
     }
 
     @Test
@@ -66,12 +66,12 @@ class AgentLoopTest {
         policy.put("apiVersion", "networking.k8s.io/v1").put("kind", "NetworkPolicy");
         api.removed.add("NetworkPolicy");
         loop.onCommand(run.withObjects(List.of(policy), run.shared(), run.keep()));
-        assertThat(reports.get(reports.size() - 1).reason()).isEqualTo("KindNotServed");
+        assertThat(reports.getLast().reason()).isEqualTo("KindNotServed");
 
         api.removed.clear();
         loop.onKindFound();
 
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Available);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Available);
     }
 
     /**
@@ -232,7 +232,7 @@ class AgentLoopTest {
         api.refuse(null);
         threads.pass(300_000);
         assertThat(api.find(ObjectRef.of(config("first")))).isPresent();
-        assertThat(reports.get(reports.size() - 1).condition()).isNotEqualTo(CopyCondition.Failed);
+        assertThat(reports.getLast().condition()).isNotEqualTo(CopyCondition.Failed);
         assertThat(threads.idle()).isTrue();
     }
 
@@ -264,7 +264,7 @@ class AgentLoopTest {
         api.refuse(new ApiFailure(403, "Forbidden", "exceeded quota"));
         loop.onCommand(command(FIRST, 1, Command.Action.Run));
         threads.pass(20_000);
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Failed);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Failed);
         reports.clear();
 
         loop.onCommand(command(FIRST, 2, Command.Action.Run));
@@ -273,7 +273,7 @@ class AgentLoopTest {
 
         api.refuse(null);
         threads.pass(5_000);
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Available);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Available);
     }
 
     @Test
@@ -284,7 +284,7 @@ class AgentLoopTest {
         api.refuse(new ApiFailure(401, "Unauthorized", "Unauthorized"));
         threads.pass(15_000);
         assertThat(api.refused()).isEqualTo(3);
-        assertThat(reports.get(reports.size() - 1).message()).isEqualTo("Unauthorized");
+        assertThat(reports.getLast().message()).isEqualTo("Unauthorized");
 
         api.refuse(null);
         threads.pass(5_000);
@@ -322,7 +322,7 @@ class AgentLoopTest {
         loop.onCommand(command(FIRST, 2, Command.Action.Run));
         threads.pass(1_000);
         assertThat(api.find(ObjectRef.of(config("first")))).isPresent();
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Available);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Available);
 
         loop.onCommand(command(FIRST, 3, Command.Action.Stop));
         assertThat(api.find(ObjectRef.of(config("first")))).isEmpty();
@@ -337,7 +337,7 @@ class AgentLoopTest {
         loop.onCommand(command(FIRST, 2, Command.Action.Stop));
         threads.pass(301_000);
 
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Gone);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Gone);
     }
 
     @Test
@@ -392,7 +392,7 @@ class AgentLoopTest {
                 .build());
         threads.pass(65_000);
 
-        ComponentReport last = reports.get(reports.size() - 1);
+        ComponentReport last = reports.getLast();
         assertThat(last.condition()).isEqualTo(CopyCondition.Blocked);
         assertThat(last.reason()).isEqualTo("AlreadyExists");
         assertThat(last.message())
@@ -417,7 +417,7 @@ class AgentLoopTest {
         loop.onChanged(pod.owner());
         threads.pass(70_000);
 
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Gone);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Gone);
         assertThat(threads.idle()).isTrue();
     }
 
@@ -435,14 +435,14 @@ class AgentLoopTest {
         loop.onCommand(command(FIRST, 3, Command.Action.Run));
         threads.pass(20_000);
 
-        ComponentReport last = reports.get(reports.size() - 1);
+        ComponentReport last = reports.getLast();
         assertThat(last.stamp()).isEqualTo(new Stamp(7, 3));
         assertThat(last.condition()).isEqualTo(CopyCondition.Failed);
         assertThat(last.reason()).isEqualTo("Forbidden");
 
         api.refuse(null);
         threads.pass(60_000);
-        assertThat(reports.get(reports.size() - 1).condition()).isEqualTo(CopyCondition.Available);
+        assertThat(reports.getLast().condition()).isEqualTo(CopyCondition.Available);
     }
 
     /** The inventory may come from a newer agent and must stay intact for the next agent that can read it. */

@@ -131,7 +131,7 @@ final class CamelReplay {
     List<CopyCondition> conditions() {
         List<CopyCondition> all = new ArrayList<>();
         for (ComponentReport report : reports.components) {
-            if (all.isEmpty() || all.get(all.size() - 1) != report.condition()) {
+            if (all.isEmpty() || all.getLast() != report.condition()) {
                 all.add(report.condition());
             }
         }

@@ -150,7 +150,7 @@ class DriftCorrectorTest {
 
         assertThat(live().at("/data/value").asText()).isEqualTo("1");
         assertThat(reports.get(1).reason()).isEqualTo("DriftCorrected");
-        assertThat(reports.get(reports.size() - 1).reason()).isNull();
+        assertThat(reports.getLast().reason()).isNull();
         assertThat(threads.idle()).isTrue();
     }
 
@@ -169,7 +169,7 @@ class DriftCorrectorTest {
         threads.pass(60_000);
 
         assertThat(reports).isNotEmpty().allMatch(r -> r.condition() != CopyCondition.Failed);
-        ComponentReport last = reports.get(reports.size() - 1);
+        ComponentReport last = reports.getLast();
         assertThat(last.condition()).isEqualTo(CopyCondition.Available);
         assertThat(last.message())
                 .isEqualTo("ConfigMap shop/web stays as it is and cannot be made as the command says: the policy denied"
@@ -260,7 +260,7 @@ class DriftCorrectorTest {
                 .isBetween(
                         DriftCorrectionLimiter.MAX_CONSECUTIVE_CORRECTIONS + 5 + 8,
                         DriftCorrectionLimiter.MAX_CONSECUTIVE_CORRECTIONS + 5 + 13);
-        ComponentReport last = reports.get(reports.size() - 1);
+        ComponentReport last = reports.getLast();
         assertThat(last.reason()).isEqualTo("Contested");
         assertThat(last.message()).contains("other-operator", "less and less often");
         assertThat(last.condition()).isEqualTo(CopyCondition.Available);
@@ -272,12 +272,12 @@ class DriftCorrectorTest {
             changed("other-operator");
             threads.pass(100_000);
         }
-        assertThat(reports.get(reports.size() - 1).reason()).isEqualTo("Contested");
+        assertThat(reports.getLast().reason()).isEqualTo("Contested");
 
         threads.pass(1_000_000);
 
         assertThat(live().at("/data/value").asText()).isEqualTo("1");
-        assertThat(reports.get(reports.size() - 1).reason()).isNull();
+        assertThat(reports.getLast().reason()).isNull();
         assertThat(threads.idle()).isTrue();
     }
 
@@ -316,7 +316,7 @@ class DriftCorrectorTest {
     }
 
     private ComponentReport last() {
-        return reports.get(reports.size() - 1);
+        return reports.getLast();
     }
 
     private static Command command(long seq, Command.Action action) {

@@ -40,7 +40,7 @@ class ReleasedDataRecordTest {
                                         + record(write).state(),
                                 revisions.subList(0, revisions.indexOf(write) + 1),
                                 command,
-                                record(written.get(written.size() - 1))));
+                                record(written.getLast())));
                     }
                 }
             }

@@ -107,7 +107,7 @@ class RunnerUpProberTest {
 
     /** Returns the cluster of the route in use, after checking that the objects lead there and nowhere else. */
     private String called() {
-        Links links = applied.get(applied.size() - 1);
+        Links links = applied.getLast();
         String cluster = links.routes().get(0).cluster();
         assertThat(links.routes()).hasSize(1);
         assertThat(links.objects()).isEqualTo(cluster.equals(HERE) ? List.of() : List.of(slice(cluster)));

@@ -71,7 +71,7 @@ class WayProberTest {
     }
 
     private List<String> called() {
-        return applied.get(applied.size() - 1).objects().stream()
+        return applied.getLast().objects().stream()
                 .flatMap(slice -> slice.path("endpoints").valueStream())
                 .map(endpoint -> endpoint.at("/addresses/0").asText())
                 .toList();

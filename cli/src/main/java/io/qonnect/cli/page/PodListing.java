@@ -95,9 +95,8 @@ public final class PodListing {
     /** Returns the pod's message and the last line of its last words. */
     private static String reason(PodStatus pod) {
         List<String> words = pod.lastWords();
-        String quote = words.isEmpty()
-                ? ""
-                : ": " + SafeText.plain(words.get(words.size() - 1).strip(), MAX_QUOTE_LENGTH);
+        String quote =
+                words.isEmpty() ? "" : ": " + SafeText.plain(words.getLast().strip(), MAX_QUOTE_LENGTH);
         return pod.message() == null ? "-" : pod.message() + quote;
     }
 }

@@ -85,7 +85,7 @@ public final class LoginStore {
     /** Deletes a login. Its context stays the current one, so that the next command does not reach another federation unasked. */
     public void delete(String name) {
         // the lock keeps a renewal that is under way from saving the login again
-        var unused = locked(() -> {
+        var _ = locked(() -> {
             remove(file(name));
             return name;
         });

@@ -35,7 +35,6 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.utils.SecurityUtils;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and deletes a SCRAM user with the permissions of its role. */
@@ -146,7 +145,7 @@ public final class KafkaUserCreator {
     }
 
     private void createWith(Admin admin) {
-        var unused = ifAuthorizing(admin.createAcls(rights()).all());
+        var _ = ifAuthorizing(admin.createAcls(rights()).all());
         get(admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
                         name, new ScramCredentialInfo(mechanism, ITERATIONS), password)))
                 .all());
@@ -174,7 +173,7 @@ public final class KafkaUserCreator {
                     .map(AclBinding::toFilter)
                     .toList();
             if (!added.isEmpty()) {
-                var unused = ifAuthorizing(admin.deleteAcls(added).all());
+                var _ = ifAuthorizing(admin.deleteAcls(added).all());
             }
         }
     }
@@ -198,11 +197,15 @@ public final class KafkaUserCreator {
             for (String operation : rule.operations()) {
                 bindings.add(new AclBinding(
                         resource,
-                        new AccessControlEntry(
-                                principal, "*", SecurityUtils.operation(operation), AclPermissionType.ALLOW)));
+                        new AccessControlEntry(principal, "*", aclOperation(operation), AclPermissionType.ALLOW)));
             }
         }
         return bindings;
+    }
+
+    /** Reads an operation as {@code kafka-acls.sh} spells it, such as {@code DescribeConfigs}. */
+    private static AclOperation aclOperation(String name) {
+        return AclOperation.fromString(name.replaceAll("(?<=[a-z])(?=[A-Z])", "_"));
     }
 
     /** Returns the result of a request about permissions; empty = it has none, or the brokers have no authorizer. */

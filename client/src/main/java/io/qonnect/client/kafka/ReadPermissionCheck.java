@@ -25,7 +25,7 @@ final class ReadPermissionCheck {
             return false;
         }
         try {
-            var unused = consumer.partitionsFor(Topics.APPLICATIONS);
+            var _ = consumer.partitionsFor(Topics.APPLICATIONS);
             return false;
         } catch (TopicAuthorizationException hidden) {
             return true;

@@ -22,7 +22,7 @@ public record PortForward(Process process, int port) {
         CompletableFuture<String> errors = Program.inBackground(() -> Program.text(process.getErrorStream()));
         CompletableFuture<Integer> opened = new CompletableFuture<>();
         // kubectl prints a line for each connection, and would block if nobody read on
-        var unused = Program.inBackground(() -> {
+        var _ = Program.inBackground(() -> {
             process.inputReader(StandardCharsets.UTF_8)
                     .lines()
                     .flatMap(line -> LISTENING.matcher(line).results())

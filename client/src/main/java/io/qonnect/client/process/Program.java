@@ -79,9 +79,8 @@ public record Program(List<String> command, Map<String, String> environment, Str
         try {
             return builder.start();
         } catch (IOException failed) {
-            // Java 17 writes "error=2, REASON", and Java 25 "error: 2 (REASON)"
-            String reason = String.valueOf(failed.getMessage())
-                    .replaceFirst(".*error(?:=\\d+, (.*)|: \\d+ \\((.*?)\\).*)", "$1$2");
+            // Java's message ends with "error: 2 (REASON)"
+            String reason = String.valueOf(failed.getMessage()).replaceFirst(".*error: \\d+ \\((.*?)\\).*", "$1");
             throw RequestFailed.notAccepted("This command needs " + command.get(0) + ", which cannot be started: "
                     + reason + ". Install it: " + guide);
         }

@@ -25,7 +25,7 @@ public interface Visibility {
 
     /** Whether the reader may view every namespace, and so what may name any application, such as the events of the federation itself. */
     default boolean showsAll() {
-        return this == ALL;
+        return equals(ALL);
     }
 
     /** Whether the reader may see an event. One without an application may name any in its message. */

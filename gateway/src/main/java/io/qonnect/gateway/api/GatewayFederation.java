@@ -59,7 +59,7 @@ public record GatewayFederation(FederationModel model, UserChangeWriter writer) 
 
         @Override
         public void readKeptVersions(ApplicationVersionCollector collector) {
-            var unused = model.read(state -> {
+            var _ = model.read(state -> {
                 collector.copyFrom(state.versions(), rights::shows);
                 return collector;
             });

@@ -186,8 +186,7 @@ final class MoveTimelineBuilder {
         moves.sorted(Comparator.comparing(Move::at)).forEach(move -> {
             String cause = move.cause() + "/" + causingCluster(move);
             List<Move> group = open.get(cause);
-            if (group == null
-                    || group.get(group.size() - 1).at().plus(GROUP_GAP).isBefore(move.at())) {
+            if (group == null || group.getLast().at().plus(GROUP_GAP).isBefore(move.at())) {
                 group = new ArrayList<>();
                 groups.add(group);
                 open.put(cause, group);

@@ -36,7 +36,7 @@ record ResultPage<T>(List<T> items, int total, @Nullable String next) {
                 request.text("after").map(after -> sorted.tailMap(after, false)).orElse(sorted).values().stream()
                         .limit(limit)
                         .toList();
-        String last = items.isEmpty() ? null : key.apply(items.get(items.size() - 1));
+        String last = items.isEmpty() ? null : key.apply(items.getLast());
         return new ResultPage<>(items, sorted.size(), last == null || last.equals(sorted.lastKey()) ? null : last);
     }
 

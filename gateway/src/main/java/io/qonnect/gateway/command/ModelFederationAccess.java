@@ -91,7 +91,7 @@ final class ModelFederationAccess implements FederationAccess {
     private void copy(Consumer<CurrentFederationState> copier) {
         reserveMemory();
         turn.beginRead();
-        var unused = models.present().read(state -> {
+        var _ = models.present().read(state -> {
             copier.accept(state);
             return true;
         });
@@ -269,7 +269,7 @@ final class ModelFederationAccess implements FederationAccess {
     @Override
     public void settle(Predicate<FederationView> shows) {
         try {
-            var unused = models.present()
+            var _ = models.present()
                     .await(state -> Optional.of(true).filter(any -> shows.test(state.view())), SETTLE_TIME);
         } catch (InterruptedException cancelled) {
             throw CommandRunner.cancelled();

@@ -94,8 +94,7 @@ public final class ModelUpdaters implements AutoCloseable {
                 LOG.error("A periodic task failed, and runs again in {} s.", interval.toSeconds(), e);
             }
         };
-        var unused =
-                timer.scheduleWithFixedDelay(logged, interval.toSeconds() / 6, interval.toSeconds(), TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(logged, interval.toSeconds() / 6, interval.toSeconds(), TimeUnit.SECONDS);
     }
 
     /**

@@ -193,8 +193,7 @@ public final class KubernetesUserResolver {
         return known.asMap()
                 .compute(
                         key,
-                        (unused, old) ->
-                                old != null && old.isFresh(now, kept) ? old : new CachedReview<>(review.get(), now))
+                        (_, old) -> old != null && old.isFresh(now, kept) ? old : new CachedReview<>(review.get(), now))
                 .value();
     }
 }

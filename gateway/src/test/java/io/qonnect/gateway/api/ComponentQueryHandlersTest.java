@@ -59,7 +59,7 @@ class ComponentQueryHandlersTest {
     void tellsOpenPagesOfAChangedPodOnlyOnce() {
         String cluster = viewer.get(PATH).json().at("/copies/0/cluster").asText();
         List<PodReport> replaced = List.of(ReportedPods.running(REVIEWS, "fresh", gateway.now()));
-        var unused = gateway.takeChanges();
+        var _ = gateway.takeChanges();
 
         ReportedPods.report(gateway, REVIEWS, cluster, replaced);
         assertThat(gateway.takeChanges().applications()).containsExactly(REVIEWS.application());

@@ -88,7 +88,7 @@ class CommandWatchTest {
     @Test
     void showsEachEventOnceWhileTheGatewayDropsOldOnes() {
         event("hello/hello", "the first");
-        var unused = start("events -w", out);
+        var _ = start("events -w", out);
         awaitText(out, "the first");
         for (int i = 0; i < 10_000; i++) {
             event("foreign/foreign", "noise");
@@ -107,7 +107,7 @@ class CommandWatchTest {
 
     @Test
     void stopsShowingANamespaceWhoseRightIsTakenAway() {
-        var unused = start("get apps -w", out);
+        var _ = start("get apps -w", out);
         awaitText(out, "hello");
         rights = new Rights(NamespaceSet.NONE, NamespaceSet.NONE, true);
         gateway.pass(CommandUser.RIGHTS_KEPT);

@@ -95,11 +95,11 @@ final class InMemoryHub implements HubApi, UserChangeWriter {
             model.caughtUp(now);
             tenants.reconcile();
             for (HubResource resource : resources()) {
-                var unused = reconciler.reconcile(resource);
+                var _ = reconciler.reconcile(resource);
             }
             for (AppKey key : reconciler.ownedApplications()) {
                 if (!exists(key)) {
-                    var unused = reconciler.reconcileMissing(key);
+                    var _ = reconciler.reconcileMissing(key);
                 }
             }
             while (streamsRuns && !inbox.isEmpty()) {

@@ -62,11 +62,11 @@ final class InMemoryTenants implements TenantApi {
 
     void reconcile() throws IOException {
         for (String name : List.copyOf(stored.keySet())) {
-            var unused = reconciler.reconcile(resource(name));
+            var _ = reconciler.reconcile(resource(name));
         }
         for (String name : reconciler.ownedTenants()) {
             if (!stored.containsKey(name)) {
-                var unused = reconciler.reconcileMissing(name);
+                var _ = reconciler.reconcileMissing(name);
             }
         }
     }

@@ -68,7 +68,7 @@ class ImageIT {
             inTarget = line.startsWith("FROM ") ? line.endsWith(" AS " + target) : inTarget;
             if (inTarget && line.startsWith("COPY ")) {
                 List<String> paths = List.of(line.substring("COPY ".length()).split(" ", -1));
-                Path into = image.resolve(paths.get(paths.size() - 1));
+                Path into = image.resolve(paths.getLast());
                 for (String from : paths.subList(0, paths.size() - 1)) {
                     copy(from, into);
                 }

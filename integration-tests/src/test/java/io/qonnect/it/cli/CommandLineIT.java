@@ -417,7 +417,7 @@ class CommandLineIT {
             while (records.isEmpty()) {
                 records = consumer.poll(Duration.ofSeconds(1)).records(partition);
             }
-            return records.get(records.size() - 1);
+            return records.getLast();
         }
     }
 

@@ -57,7 +57,7 @@ class DemoIT {
     void runsTheSensorsWithCamelK() throws Exception {
         List<JsonNode> steps = stepsOf("--clusters", "real", "--camel-k");
 
-        JsonNode events = steps.get(steps.size() - 1).path("events");
+        JsonNode events = steps.getLast().path("events");
         assertThat(steps).hasSize(6);
         assertThat(events.path("out").asInt())
                 .isPositive()

@@ -130,7 +130,7 @@ class HubCrashIT {
         await().atMost(Fleet.PATIENCE).pollInSameThread().until(() -> {
             Optional<HubResource> resource = read(name);
             if (resource.isPresent()) {
-                var unused = reconciler.reconcile(resource.get());
+                var _ = reconciler.reconcile(resource.get());
             }
             return done.call();
         });
@@ -192,7 +192,7 @@ class HubCrashIT {
 
         @Override
         public void writeStatus(HubResource resource, ResourceStatus status) {
-            var unused = write(() -> hub.api.patchStatus(
+            var _ = write(() -> hub.api.patchStatus(
                     LocalHubCluster.APPLICATIONS,
                     NAMESPACE,
                     resource.name(),

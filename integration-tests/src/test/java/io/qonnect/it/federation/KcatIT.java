@@ -69,7 +69,7 @@ class KcatIT {
         await().atMost(PATIENCE).untilAsserted(() -> {
             List<String> letters = lines(kcat("", "-C", "-e", "-q", "-t", SPECS + ".dlt"));
             assertThat(letters).isNotEmpty();
-            JsonNode letter = Json.mapper().readTree(letters.get(letters.size() - 1));
+            JsonNode letter = Json.mapper().readTree(letters.getLast());
             assertThat(letter.path("problems").toString()).contains("kind").contains("extra is not known");
         });
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(cli("events")).contains("extra is not known"));

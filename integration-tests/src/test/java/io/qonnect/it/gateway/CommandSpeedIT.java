@@ -91,7 +91,7 @@ class CommandSpeedIT {
                 new StringSerializer())) {
             for (int i = from; i < to; i++) {
                 AppKey key = new AppKey("team-" + i % 10, "app-" + i);
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         Topics.SPECS, key.toString(), APPLICATION.formatted(key.name(), key.namespace())));
             }
         }

@@ -168,8 +168,8 @@ class HandoverPropertyTest {
             components.add(component(name, ClusterAffinity.ANY, objects));
             List<String> clusters = new ArrayList<>(InMemoryFederation.CLUSTERS);
             Collections.shuffle(clusters, random);
-            boolean hasClaims = ObjectIds.listedBy(components.get(components.size() - 1)).stream()
-                    .anyMatch(ObjectIds::isClaim);
+            boolean hasClaims =
+                    ObjectIds.listedBy(components.getLast()).stream().anyMatch(ObjectIds::isClaim);
             String last = hasClaims || random.nextBoolean() ? "0.1" : "TierMismatch";
             sheet.add(
                     name + " " + clusters.get(0) + "=0.9 " + clusters.get(1) + "=0.5 " + clusters.get(2) + "=" + last);

@@ -221,7 +221,7 @@ final class LeadEnvironment implements AutoCloseable {
     }
 
     void send(ProducerRecord<byte[], byte[]> record) {
-        var unused = producer.send(record);
+        var _ = producer.send(record);
     }
 
     void flush() {

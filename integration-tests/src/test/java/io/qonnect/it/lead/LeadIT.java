@@ -87,7 +87,7 @@ class LeadIT {
 
     private ConsumerRecord<byte[], byte[]> last(String topic) {
         List<ConsumerRecord<byte[], byte[]>> records = awaitRecords(topic, 1);
-        return records.get(records.size() - 1);
+        return records.getLast();
     }
 
     private Placement lastView() {
@@ -326,7 +326,7 @@ class LeadIT {
             stranger.beginTransaction();
             for (String topic : List.of(Topics.APPLICATIONS, Topics.SCORE_SHEETS, Topics.reports(A))) {
                 for (PartitionInfo at : stranger.partitionsFor(topic)) {
-                    var unused = stranger.send(new ProducerRecord<>(topic, at.partition(), "open", new byte[1]));
+                    var _ = stranger.send(new ProducerRecord<>(topic, at.partition(), "open", new byte[1]));
                 }
             }
             stranger.flush();

@@ -76,7 +76,7 @@ class PausedLeadIT {
             }
             try (TopicRecorder recorder = new TopicRecorder(environment.broker.bootstrapServers(), CLUSTERS)) {
                 AtomicLong generation = new AtomicLong();
-                var unused = users.scheduleAtFixedRate(
+                var _ = users.scheduleAtFixedRate(
                         () -> wish(environment, generation.incrementAndGet()),
                         0,
                         1000 / WISHES_PER_SECOND,

@@ -24,7 +24,7 @@ final class PacketRelay implements AutoCloseable {
 
     /** Starts a relay whose delay and loss apply in each direction. */
     PacketRelay(Duration delay, double loss) throws IOException {
-        var unused = threads.submit(() -> relay(delay, loss));
+        var _ = threads.submit(() -> relay(delay, loss));
     }
 
     /** Returns the command that creates the device of the end 0 or 1. */
@@ -42,7 +42,7 @@ final class PacketRelay implements AutoCloseable {
             bytes.addAndGet(packet.getLength());
             packet.setPort(ports.get(1 - ports.indexOf(packet.getPort())));
             if (ThreadLocalRandom.current().nextDouble() >= loss) {
-                var unused = threads.schedule(
+                var _ = threads.schedule(
                         () -> {
                             socket.send(packet);
                             return packet;

@@ -50,7 +50,7 @@ final class SpanCollector implements AutoCloseable {
         ByteString id = span.getSpanId();
         spans.stream()
                 .filter(child -> child.getParentSpanId().equals(id))
-                .sorted(Comparator.comparing(Span::getStartTimeUnixNano))
+                .sorted(Comparator.comparingLong(Span::getStartTimeUnixNano))
                 .forEach(child -> add(lines, child, indent + "  ", begun));
     }
 

@@ -52,7 +52,7 @@ final class TopicCompactor {
                 // only an append closes the active segment, which is never compacted
                 for (String topic : topics) {
                     List<TopicRecord> all = records(broker, topic, key);
-                    TopicRecord last = all.get(all.size() - 1);
+                    TopicRecord last = all.getLast();
                     producer.send(new ProducerRecord<>(topic, last.partition(), key, last.value()))
                             .get();
                 }

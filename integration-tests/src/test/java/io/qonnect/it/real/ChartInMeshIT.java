@@ -153,8 +153,7 @@ class ChartInMeshIT {
                 writes.stream().filter(write -> !write.answer().isOk()).toList();
         Duration downtime = failed.isEmpty()
                 ? Duration.ZERO
-                : Duration.between(
-                        failed.get(0).sent(), failed.get(failed.size() - 1).answered());
+                : Duration.between(failed.get(0).sent(), failed.getLast().answered());
         print("step: %s of %s requests failed within %s ms: %s"
                 .formatted(
                         failed.size(),

@@ -67,7 +67,7 @@ final class DatabasePodWatcher implements AutoCloseable {
     /** Returns a container that is ready now. */
     Optional<Run> ready() {
         List<List<Run>> states = states();
-        return states.get(states.size() - 1).stream().filter(Run::ready).findFirst();
+        return states.getLast().stream().filter(Run::ready).findFirst();
     }
 
     Run awaitReady() {

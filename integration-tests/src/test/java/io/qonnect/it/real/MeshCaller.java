@@ -85,7 +85,7 @@ final class MeshCaller implements AutoCloseable {
                 .untilAsserted(() -> assertThat(
                                 channels.stream().map(channel -> call(channel).join()))
                         .noneMatch(CallResult::failed));
-        var unused = clock.scheduleAtFixedRate(this::next, 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
+        var _ = clock.scheduleAtFixedRate(this::next, 0, 1_000_000 / perSecond, TimeUnit.MICROSECONDS);
     }
 
     private void next() {

@@ -52,7 +52,7 @@ final class NumberedEvents implements AutoCloseable {
 
     void sendOne() {
         byte[] number = Integer.toString(sent.getAndIncrement()).getBytes(StandardCharsets.UTF_8);
-        var unused = producer.send(
+        var _ = producer.send(
                 new ProducerRecord<>(name + ".in", number, number)); // an event that fails to be sent counts as missing
     }
 

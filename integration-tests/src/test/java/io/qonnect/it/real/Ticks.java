@@ -29,7 +29,7 @@ final class Ticks implements AutoCloseable {
         List<String> turns = new ArrayList<>();
         for (String tick : ticks) {
             String pod = tick.substring(tick.indexOf(' ') + 1);
-            if (turns.isEmpty() || !turns.get(turns.size() - 1).equals(pod)) {
+            if (turns.isEmpty() || !turns.getLast().equals(pod)) {
                 turns.add(pod);
             }
         }

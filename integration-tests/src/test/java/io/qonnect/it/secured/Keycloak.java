@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * {@code slow} unpacks Keycloak.
  */
 final class Keycloak implements AutoCloseable {
-    private static final Path HOME = Path.of("target/keycloak/keycloak-26.5.6");
+    private static final Path HOME = Path.of("target/keycloak/keycloak-26.7.3");
     private static final String FORM = "application/x-www-form-urlencoded";
 
     /** The client secret, which contains characters that a client must encode. */

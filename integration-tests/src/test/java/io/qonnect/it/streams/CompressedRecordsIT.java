@@ -56,7 +56,7 @@ class CompressedRecordsIT {
                 assertThat(consumer.poll(Duration.ofMinutes(1)).records(partition))
                         .extracting(record -> record.offset())
                         .isEqualTo(offsets);
-                assertThat(consumer.position(partition)).isEqualTo(offsets.get(offsets.size() - 1) + 1);
+                assertThat(consumer.position(partition)).isEqualTo(offsets.getLast() + 1);
             }
         }
     }

@@ -77,7 +77,7 @@ final class Streams implements AutoCloseable {
                         "gzip"),
                 new ByteArraySerializer(),
                 new ByteArraySerializer());
-        var unused = heart.scheduleAtFixedRate(() -> beating.forEach(this::beat), 0, 200, TimeUnit.MILLISECONDS);
+        var _ = heart.scheduleAtFixedRate(() -> beating.forEach(this::beat), 0, 200, TimeUnit.MILLISECONDS);
     }
 
     /** Starts an instance and returns when it is ready. */
@@ -155,7 +155,7 @@ final class Streams implements AutoCloseable {
     }
 
     void send(String topic, @Nullable String key, byte @Nullable [] value) {
-        var unused = producer.send(
+        var _ = producer.send(
                 new ProducerRecord<>(topic, key == null ? null : key.getBytes(StandardCharsets.UTF_8), value));
     }
 

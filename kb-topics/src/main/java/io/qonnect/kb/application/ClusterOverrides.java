@@ -75,8 +75,8 @@ public final class ClusterOverrides {
     public static JsonNode withPatches(List<ClusterOverride> overrides, JsonNode object) {
         List<ClusterOverride> own = new ArrayList<>();
         overrides.forEach(override -> own.add(override.limitedTo(List.of(object))));
-        while (!own.isEmpty() && own.get(own.size() - 1).patches().isEmpty()) {
-            own.remove(own.size() - 1);
+        while (!own.isEmpty() && own.getLast().patches().isEmpty()) {
+            own.removeLast();
         }
         return own.isEmpty()
                 ? object

@@ -92,7 +92,7 @@ public final class Keyring {
 
     /** Returns the key for which values are sealed now. */
     public PublicSealingKey newest() {
-        return keys.get(keys.size() - 1).publicKey();
+        return keys.getLast().publicKey();
     }
 
     /** Returns the ids of the keys that open values, oldest first. */

@@ -27,7 +27,7 @@ final class CallTargetChooser {
             List.of(CopyState.Serving, CopyState.Preparing, CopyState.Draining, CopyState.Stranded);
 
     private static final Comparator<CallTarget> FITNESS = Comparator.comparing(CallTarget::empty)
-            .thenComparing(target -> STATES.indexOf(target.copy().state()));
+            .thenComparingInt(target -> STATES.indexOf(target.copy().state()));
 
     private final Decision decision;
     private final ProvidedService service;

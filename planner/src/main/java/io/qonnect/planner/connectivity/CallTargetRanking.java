@@ -22,7 +22,7 @@ final class CallTargetRanking {
                 List.of(served ? CopyState.Serving : CopyState.Preparing, CopyState.Draining, CopyState.Stranded);
         List<Copy> ranked = copies.stream()
                 .filter(copy -> order.contains(copy.state()))
-                .sorted(Comparator.comparing((Copy copy) -> order.indexOf(copy.state()))
+                .sorted(Comparator.comparingInt((Copy copy) -> order.indexOf(copy.state()))
                         .thenComparing(copy -> !isChosen(decision, copy)))
                 .toList();
         return ranked.stream().anyMatch(Copy::claims) ? ranked.subList(0, 1) : ranked;

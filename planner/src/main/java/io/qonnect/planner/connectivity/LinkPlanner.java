@@ -49,7 +49,7 @@ public final class LinkPlanner {
         List<Copy> running = decision.copies().stream()
                 .filter(copy -> copy.state().runs())
                 .sorted(Comparator.comparing((Copy copy) -> copy.state() != CopyState.Serving)
-                        .thenComparing(copy -> -copy.generation()))
+                        .thenComparingLong(copy -> -copy.generation()))
                 .toList();
         this.runningByCluster = running.stream().collect(Collectors.groupingBy(Copy::cluster));
         this.services = servicesOf(running);

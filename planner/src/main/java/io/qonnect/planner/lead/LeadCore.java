@@ -81,37 +81,27 @@ public final class LeadCore {
     }
 
     private boolean applyRecord(InputArrival arrival, LeadInput input) {
-        if (input instanceof LeadInput.WishRead read) {
-            onWish(arrival, read);
-        } else if (input instanceof LeadInput.BaselineRead read) {
-            onBaseline(arrival, read);
-        } else if (input instanceof LeadInput.KeysRead read) {
-            clusters.setKeys(read.keyIds());
-            applications.markAllDirty();
-        } else if (input instanceof LeadInput.SheetRead read) {
-            onSheet(arrival, read);
-        } else if (input instanceof LeadInput.RegistrationRead read) {
-            emit(clusterInputs.registration(arrival.at(), read));
-        } else if (input instanceof LeadInput.RegistrationRefused refused) {
-            emit(clusterInputs.refused(arrival.at(), refused));
-        } else if (input instanceof LeadInput.ProfileRead read) {
-            clusterInputs.onProfile(read);
-        } else if (input instanceof LeadInput.ReportRead read) {
-            emit(clusterInputs.report(arrival, read));
-        } else if (input instanceof LeadInput.ReportForgotten read) {
-            clusterInputs.onForgotten(read);
-        } else if (input instanceof LeadInput.LinksForgotten read) {
-            clusterInputs.onForgotten(read);
-        } else if (input instanceof LeadInput.ResumeRequested read) {
-            resume(arrival, read);
-        } else if (input instanceof LeadInput.PauseRequested read) {
-            pause(arrival, read);
-        } else if (input instanceof LeadInput.RolloutSteered read) {
-            steer(arrival, read);
-        } else if (input instanceof LeadInput.ServiceLevelRead read) {
-            onReading(arrival, read.reading());
-        } else {
-            return false;
+        switch (input) {
+            case LeadInput.WishRead read -> onWish(arrival, read);
+            case LeadInput.BaselineRead read -> onBaseline(arrival, read);
+            case LeadInput.KeysRead read -> {
+                clusters.setKeys(read.keyIds());
+                applications.markAllDirty();
+            }
+            case LeadInput.SheetRead read -> onSheet(arrival, read);
+            case LeadInput.RegistrationRead read -> emit(clusterInputs.registration(arrival.at(), read));
+            case LeadInput.RegistrationRefused refused -> emit(clusterInputs.refused(arrival.at(), refused));
+            case LeadInput.ProfileRead read -> clusterInputs.onProfile(read);
+            case LeadInput.ReportRead read -> emit(clusterInputs.report(arrival, read));
+            case LeadInput.ReportForgotten read -> clusterInputs.onForgotten(read);
+            case LeadInput.LinksForgotten read -> clusterInputs.onForgotten(read);
+            case LeadInput.ResumeRequested read -> resume(arrival, read);
+            case LeadInput.PauseRequested read -> pause(arrival, read);
+            case LeadInput.RolloutSteered read -> steer(arrival, read);
+            case LeadInput.ServiceLevelRead read -> onReading(arrival, read.reading());
+            default -> {
+                return false;
+            }
         }
         return true;
     }

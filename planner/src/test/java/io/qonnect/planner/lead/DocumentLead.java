@@ -77,7 +77,7 @@ final class DocumentLead {
     Command command(String component, String cluster) {
         OutputReconciler output = new OutputReconciler();
         output.onBaseline(LeadFixture.APP, lead.baseline());
-        return command(output, wishes.get(wishes.size() - 1), lead.decision(), component, cluster);
+        return command(output, wishes.getLast(), lead.decision(), component, cluster);
     }
 
     static Command command(Wish wish, Decision decision, String component, String cluster) {

@@ -141,7 +141,7 @@ public final class LeadFixture {
         }
         drain();
         dead.records.stream().filter(first.negate()).forEach(this::giveOld);
-        lead(log.get(log.size() - 1).epoch() + 1, "term-of-another");
+        lead(log.getLast().epoch() + 1, "term-of-another");
         drain();
     }
 

@@ -77,8 +77,7 @@ final class ServiceLevelFixture {
         List<String> route = new ArrayList<>();
         for (Decision decision : lead.log) {
             ClusterChoice choice = decision.choice("front");
-            if (choice != null
-                    && (route.isEmpty() || !route.get(route.size() - 1).equals(choice.cluster()))) {
+            if (choice != null && (route.isEmpty() || !route.getLast().equals(choice.cluster()))) {
                 route.add(choice.cluster());
             }
         }
@@ -91,6 +90,6 @@ final class ServiceLevelFixture {
     }
 
     String lastStep() {
-        return steps().get(steps().size() - 1);
+        return steps().getLast();
     }
 }

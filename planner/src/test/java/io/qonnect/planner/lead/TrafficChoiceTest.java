@@ -300,7 +300,7 @@ class TrafficChoiceTest {
                     .as("seed %d", seed)
                     .isSortedAccordingTo(Comparator.reverseOrder())
                     .doesNotHaveDuplicates();
-            assertThat(bills.get(bills.size() - 1) * 0.95).as("seed %d", seed).isLessThan(bill.lowest() + 1e-4);
+            assertThat(bills.getLast() * 0.95).as("seed %d", seed).isLessThan(bill.lowest() + 1e-4);
         }
     }
 

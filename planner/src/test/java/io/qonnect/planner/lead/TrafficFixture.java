@@ -165,7 +165,7 @@ final class TrafficFixture {
                 .filter(decision -> !decision.choices().isEmpty())
                 .map(TrafficFixture::places)
                 .forEach(places -> {
-                    if (history.isEmpty() || !history.get(history.size() - 1).equals(places)) {
+                    if (history.isEmpty() || !history.getLast().equals(places)) {
                         history.add(places);
                     }
                 });

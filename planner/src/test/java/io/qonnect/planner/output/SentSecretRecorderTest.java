@@ -77,7 +77,7 @@ class SentSecretRecorderTest {
     }
 
     private Coverage coverage() {
-        return (Coverage) topic.get(topic.size() - 1).value();
+        return (Coverage) topic.getLast().value();
     }
 
     @Test

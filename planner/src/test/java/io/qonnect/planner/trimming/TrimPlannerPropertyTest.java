@@ -35,7 +35,8 @@ class TrimPlannerPropertyTest {
     }
 
     private static void step(TrimLog log, Random random) {
-        String app = "app-" + Math.min(random.nextInt(APPLICATIONS), random.nextInt(APPLICATIONS));
+        int first = random.nextInt(APPLICATIONS);
+        String app = "app-" + Math.min(first, random.nextInt(APPLICATIONS));
         int luck = random.nextInt(200);
         if (luck == 0) {
             log.term();

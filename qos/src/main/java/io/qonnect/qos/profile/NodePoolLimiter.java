@@ -36,7 +36,8 @@ public final class NodePoolLimiter {
     /** Returns the pools in the order of their names. Beyond the limit, the smallest are merged with those that serve the same pods. */
     static List<NodePool> limit(List<NodePool> pools, boolean elastic) {
         List<NodePool> bySize = pools.stream()
-                .sorted(Comparator.comparing((NodePool pool) -> -pool.nodes()).thenComparing(NodePool::name))
+                .sorted(Comparator.comparingInt((NodePool pool) -> -pool.nodes())
+                        .thenComparing(NodePool::name))
                 .toList();
         List<NodePool> kept = new ArrayList<>(bySize.subList(0, Math.min(MAX_SINGLE, pools.size())));
         Map<Use, List<NodePool>> rest = new LinkedHashMap<>();

@@ -38,8 +38,8 @@ final class NodePoolReadingMerger {
                     (Match match) -> match.fact.value() == null)
             .thenComparing(match -> match.fact.source().equals(NodePriceKey.SOURCE))
             .thenComparing(match -> match.fact.state())
-            .thenComparing(match -> -match.nodes().size())
-            .thenComparing(match -> -match.subject.specificity())
+            .thenComparingInt(match -> -match.nodes().size())
+            .thenComparingInt(match -> -match.subject.specificity())
             .thenComparing(match -> match.fact.source());
 
     private NodePoolReadingMerger() {}

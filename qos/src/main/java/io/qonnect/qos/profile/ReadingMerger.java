@@ -26,7 +26,7 @@ final class ReadingMerger {
     private record Match(ReadingSeries series, Fact fact, boolean given) {}
 
     private static final Comparator<Match> BEST_FIRST = Comparator.comparing((Match match) -> match.fact.state())
-            .thenComparing(match -> -match.series.subject().specificity())
+            .thenComparingInt(match -> -match.series.subject().specificity())
             .thenComparing(match -> match.series.source());
 
     private ReadingMerger() {}

@@ -83,7 +83,7 @@ final class MeasurementWindow {
      */
     @Nullable
     Interval current() {
-        Interval last = accepted.isEmpty() ? null : accepted.get(accepted.size() - 1);
+        Interval last = accepted.isEmpty() ? null : accepted.getLast();
         return last == null || unconfirmed == null
                 ? last
                 : new Interval(last.from(), unconfirmed.until(), last.value());
@@ -206,8 +206,7 @@ final class MeasurementWindow {
 
     private Duration lastInterval() {
         return Duration.between(
-                accepted.get(accepted.size() - 2).from(),
-                accepted.get(accepted.size() - 1).from());
+                accepted.get(accepted.size() - 2).from(), accepted.getLast().from());
     }
 
     /** Returns the range of the accepted values that were in effect since the given time. */

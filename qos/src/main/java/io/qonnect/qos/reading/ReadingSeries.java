@@ -235,7 +235,7 @@ public final class ReadingSeries {
                 .map(interval -> new Step(interval.from(), interval.value()))
                 .toList();
         ValueTrend.Hours later = CalendarAverager.after(
-                calendar, steps.isEmpty() ? now : steps.get(steps.size() - 1).from(), now);
+                calendar, steps.isEmpty() ? now : steps.getLast().from(), now);
         Outlook outlook = steps.isEmpty() && byMeasurement ? Outlook.None : Outlook.Calendar;
         if (steps.isEmpty() && present.until().isBefore(now.plus(HORIZON))) {
             steps = forecaster.forecast(now, present.value(), HORIZON);

@@ -181,7 +181,7 @@ final class MoveTargetEvaluator {
                     dataPrice == null ? MoveSavingsEstimator.Charge.withoutData(moveTime) : dataPrice.charge());
             paying = gaining.stream()
                     .filter(cluster -> savings.getOrDefault(cluster.cluster(), 0.0) > 0)
-                    .sorted(Comparator.comparing(cluster -> -savings.getOrDefault(cluster.cluster(), 0.0)))
+                    .sorted(Comparator.comparingDouble(cluster -> -savings.getOrDefault(cluster.cluster(), 0.0)))
                     .toList();
         }
         List<Offer> offers = paying.stream()

@@ -94,7 +94,7 @@ class ScorerPropertyTest {
         }
         profiles.add(blind);
         List<CandidateCluster> candidates = score(spec, profiles).candidates();
-        assertThat(candidates.get(candidates.size() - 1).cluster()).isEqualTo("a-blind");
+        assertThat(candidates.getLast().cluster()).isEqualTo("a-blind");
     }
 
     @Seeds(200)

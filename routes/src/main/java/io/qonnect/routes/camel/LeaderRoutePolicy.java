@@ -112,7 +112,7 @@ public final class LeaderRoutePolicy extends RoutePolicySupport {
     private void scheduleRetry() {
         if (!retryScheduled) {
             retryScheduled = true;
-            var unused = thread.schedule(
+            var _ = thread.schedule(
                     () -> {
                         retryScheduled = false;
                         routes.forEach(this::reconcile);

@@ -57,7 +57,7 @@ final class UserRouteLoader implements AutoCloseable {
 
     /** Starts to load the routes into a started context. */
     void start(ModelCamelContext context) {
-        var unused = thread.scheduleWithFixedDelay(() -> load(context), 0, RETRY_SECONDS, TimeUnit.SECONDS);
+        var _ = thread.scheduleWithFixedDelay(() -> load(context), 0, RETRY_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Loads each file whose routes are not running yet. */

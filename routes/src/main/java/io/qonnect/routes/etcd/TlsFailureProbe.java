@@ -59,7 +59,7 @@ final class TlsFailureProbe {
                 tls.startHandshake();
                 // read once, because a server rejects a client certificate only after the handshake. A server that
                 // accepts the certificate sends nothing before a request
-                int unused = tls.getInputStream().read();
+                var _ = tls.getInputStream().read();
             }
             return Optional.empty();
         } catch (SSLException | GeneralSecurityException refused) {

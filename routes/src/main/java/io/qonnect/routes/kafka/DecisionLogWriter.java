@@ -103,7 +103,7 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
     }
 
     private void requestOffset(OffsetSpec spec, LongFunction<LeadInput> answer) {
-        var unused = admin.listOffsets(Map.of(LOG_PARTITION, spec))
+        var _ = admin.listOffsets(Map.of(LOG_PARTITION, spec))
                 .partitionResult(LOG_PARTITION)
                 .whenComplete((found, failure) -> {
                     if (failure == null) {
@@ -120,7 +120,7 @@ public final class DecisionLogWriter implements LeadLoopAdapters.Log, AutoClosea
         admin.deleteRecords(Map.of(LOG_PARTITION, RecordsToDelete.beforeOffset(before)))
                 .lowWatermarks()
                 .forEach((partition, done) -> {
-                    var unused = done.whenComplete((deleted, failure) -> mailbox.postInput(
+                    var _ = done.whenComplete((deleted, failure) -> mailbox.postInput(
                             failure == null
                                     ? new LeadInput.LogStart(deleted.lowWatermark())
                                     : new LeadInput.TrimFailed(failure.toString())));

@@ -121,7 +121,7 @@ public final class EventAndRescoreSender implements LeadLoopAdapters.Outbox, Aut
     private void send(Supplier<ProducerRecord<byte[], byte[]>> record) {
         thread.execute(() -> {
             try {
-                var unused = producer.send(record.get(), (metadata, failure) -> {
+                var _ = producer.send(record.get(), (metadata, failure) -> {
                     if (failure != null) {
                         LOG.warn("An event or a request to Score was not sent. why={}", failure.toString());
                     }

@@ -229,13 +229,13 @@ public final class InputReader implements LeadLoopAdapters.Inputs, AutoCloseable
         }
         ListOffsetsResult answer = admin.listOffsets(offsetSpecs);
         for (TopicPartition partition : offsetSpecs.keySet()) {
-            var unused = answer.partitionResult(partition).whenComplete((end, failure) -> {
+            var _ = answer.partitionResult(partition).whenComplete((end, failure) -> {
                 if (failure == null) {
                     submit(() -> tracker.end(partition, end.offset()));
                 }
             });
         }
-        var unused = answer.all().whenComplete((all, failure) -> {
+        var _ = answer.all().whenComplete((all, failure) -> {
             if (failure != null && !closed) {
                 LOG.warn(
                         "The end offset of an input topic is unknown; retrying. why={}",

@@ -50,7 +50,7 @@ final class LeaderTermProducer implements AutoCloseable {
         String key =
                 decision.application() == null ? "" : decision.application().toString();
         try {
-            var unused = producer.send(
+            var _ = producer.send(
                     RecordFactory.of(
                             Topics.DECISIONS,
                             key,

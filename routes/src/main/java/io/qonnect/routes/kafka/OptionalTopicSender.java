@@ -66,7 +66,7 @@ public final class OptionalTopicSender implements AutoCloseable {
 
     private void send(String key, byte @Nullable [] value) {
         try {
-            var unused = producer()
+            var _ = producer()
                     .send(
                             RecordFactory.of(
                                     topic,

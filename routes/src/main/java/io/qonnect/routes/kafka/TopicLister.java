@@ -49,12 +49,11 @@ public final class TopicLister implements AutoCloseable {
 
     /** Starts to pass lists of the topics to the readers. */
     public void start(List<InputReader> readers) {
-        var unused =
-                thread.scheduleWithFixedDelay(() -> update(readers), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(() -> update(readers), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void update(List<InputReader> readers) {
-        var unused = list().whenComplete((ids, failure) -> {
+        var _ = list().whenComplete((ids, failure) -> {
             if (failure == null) {
                 if (unreachable.compareAndSet(true, false)) {
                     LOG.info("Kafka answers again.");

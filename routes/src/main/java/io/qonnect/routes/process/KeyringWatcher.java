@@ -44,7 +44,7 @@ public final class KeyringWatcher implements AutoCloseable {
             KeyringFile watched = file;
             KeyFileGauges.register(watched::keyCount, watched::isUsable);
             read(watched);
-            var unused = thread.scheduleWithFixedDelay(
+            var _ = thread.scheduleWithFixedDelay(
                     () -> read(watched), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
     }

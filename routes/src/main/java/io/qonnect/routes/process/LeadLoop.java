@@ -165,34 +165,28 @@ public final class LeadLoop {
     }
 
     private void handle(LeadLoopMessage item) {
-        if (item instanceof LeadLoopMessage.CoreInput coreInput) {
-            if (isRescored(coreInput.input())) {
-                sheets.add(coreInput, System.nanoTime());
-            } else {
-                dispatch(coreInput.arrival(), coreInput.input());
+        switch (item) {
+            case LeadLoopMessage.CoreInput coreInput -> {
+                if (isRescored(coreInput.input())) {
+                    sheets.add(coreInput, System.nanoTime());
+                } else {
+                    dispatch(coreInput.arrival(), coreInput.input());
+                }
             }
-        } else if (item instanceof LeadLoopMessage.CaughtUp caught) {
-            if (caught.epoch() == epoch) {
-                dispatch(now(), caught.input());
+            case LeadLoopMessage.CaughtUp caught -> {
+                if (caught.epoch() == epoch) {
+                    dispatch(now(), caught.input());
+                }
             }
-        } else if (item instanceof LeadLoopMessage.CommandTail tail) {
-            reconciler.onCommandTail(tail.cluster(), tail.key(), tail.value());
-        } else if (item instanceof LeadLoopMessage.LinkTail tail) {
-            links.onTail(tail.cluster(), tail.key(), tail.value());
-        } else if (item instanceof LeadLoopMessage.QuotaTail tail) {
-            quotas.onTail(tail.cluster(), tail.namespace(), tail.value());
-        } else if (item instanceof LeadLoopMessage.SentSecretTail tail) {
-            sentSecrets.onStored(tail.offset(), tail.key(), tail.value());
-        } else if (item instanceof LeadLoopMessage.TenantRead read) {
-            quotas.onTenant(read.tenant());
-        } else if (item instanceof LeadLoopMessage.KeysLoaded loaded) {
-            onKeys(loaded.keys());
-        } else if (item instanceof LeadLoopMessage.PlacementTail tail) {
-            reconciler.onPlacementTail(tail.key(), tail.value());
-        } else if (item instanceof LeadLoopMessage.SendResult sendResult) {
-            sender.onSendResult(sendResult, System.nanoTime());
-        } else if (item instanceof LeadLoopMessage.CommandTopics topics) {
-            sender.topics(topics.clusters(), topics.anew());
+            case LeadLoopMessage.CommandTail tail -> reconciler.onCommandTail(tail.cluster(), tail.key(), tail.value());
+            case LeadLoopMessage.LinkTail tail -> links.onTail(tail.cluster(), tail.key(), tail.value());
+            case LeadLoopMessage.QuotaTail tail -> quotas.onTail(tail.cluster(), tail.namespace(), tail.value());
+            case LeadLoopMessage.SentSecretTail tail -> sentSecrets.onStored(tail.offset(), tail.key(), tail.value());
+            case LeadLoopMessage.TenantRead read -> quotas.onTenant(read.tenant());
+            case LeadLoopMessage.KeysLoaded loaded -> onKeys(loaded.keys());
+            case LeadLoopMessage.PlacementTail tail -> reconciler.onPlacementTail(tail.key(), tail.value());
+            case LeadLoopMessage.SendResult sendResult -> sender.onSendResult(sendResult, System.nanoTime());
+            case LeadLoopMessage.CommandTopics topics -> sender.topics(topics.clusters(), topics.anew());
         }
     }
 
@@ -283,24 +277,22 @@ public final class LeadLoop {
     }
 
     private void execute(LeadEffect effect) {
-        if (effect instanceof LeadEffect.Append append) {
-            adapters.log().append(append.decision(), span(append));
-        } else if (effect instanceof LeadEffect.EndTerm end) {
-            endTerm(end);
-        } else if (effect instanceof LeadEffect.Trim trim) {
-            sentSecrets.onTrim();
-            adapters.log().trim(trim.before());
-        } else if (effect instanceof LeadEffect.WriteBaseline write) {
-            adapters.baselines().write(write);
-        } else if (effect instanceof LeadEffect.ReadReports read) {
-            adapters.inputs().readToEnd(epoch, new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
-        } else if (effect instanceof LeadEffect.RequestRescore rescoreRequest) {
-            adapters.outbox().rescore(rescoreRequest.rescore());
-        } else if (effect instanceof LeadEffect.EmitEvent emit) {
-            adapters.outbox().event(emit.event());
-            metrics.countEvent(emit.event());
-        } else if (effect instanceof LeadEffect.WakeAt wake) {
-            wakeAt = wake.nanos();
+        switch (effect) {
+            case LeadEffect.Append append -> adapters.log().append(append.decision(), span(append));
+            case LeadEffect.EndTerm end -> endTerm(end);
+            case LeadEffect.Trim trim -> {
+                sentSecrets.onTrim();
+                adapters.log().trim(trim.before());
+            }
+            case LeadEffect.WriteBaseline write -> adapters.baselines().write(write);
+            case LeadEffect.ReadReports read ->
+                adapters.inputs().readToEnd(epoch, new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
+            case LeadEffect.RequestRescore rescoreRequest -> adapters.outbox().rescore(rescoreRequest.rescore());
+            case LeadEffect.EmitEvent emit -> {
+                adapters.outbox().event(emit.event());
+                metrics.countEvent(emit.event());
+            }
+            case LeadEffect.WakeAt wake -> wakeAt = wake.nanos();
         }
     }
 

@@ -102,12 +102,10 @@ final class OutputSender {
     }
 
     private void failed(LeadOutputRecord record) {
-        if (record instanceof NetworkingOutputRecord link) {
-            links.onSendFailed(link);
-        } else if (record instanceof QuotaOutputRecord policy) {
-            quotas.onSendFailed(policy);
-        } else if (record instanceof ComponentOutputRecord outgoing) {
-            reconciler.onSendFailed(outgoing);
+        switch (record) {
+            case NetworkingOutputRecord link -> links.onSendFailed(link);
+            case QuotaOutputRecord policy -> quotas.onSendFailed(policy);
+            case ComponentOutputRecord outgoing -> reconciler.onSendFailed(outgoing);
         }
     }
 

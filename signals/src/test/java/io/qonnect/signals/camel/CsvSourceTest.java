@@ -1,6 +1,6 @@
 package io.qonnect.signals.camel;
 
-import static io.qonnect.signals.camel.RunningSources.values;
+import static io.qonnect.signals.camel.RunningSources.valuesOf;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -118,11 +118,11 @@ class CsvSourceTest {
     @Test
     void mapsZonesToClustersOrLabels() {
         assertThat(sources.first("clusters", 2))
-                .extracting(reading -> reading.subject().cluster() + values(reading))
+                .extracting(reading -> reading.subject().cluster() + valuesOf(reading))
                 .containsExactly("a[1.0, 2.0]", "b[3.0, 4.0]");
         assertThat(sources.first("regions", 2).get(1).subject().selector()).isEqualTo(Map.of("region", "b"));
         assertThat(sources.first("one-zone").subject().cluster()).isEqualTo("x");
-        assertThat(values(sources.first("one-zone"))).containsExactly(3.0, 4.0);
+        assertThat(valuesOf(sources.first("one-zone"))).containsExactly(3.0, 4.0);
     }
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class CsvSourceTest {
 
     @Test
     void takesMedians() {
-        assertThat(values(sources.first("medians"))).containsExactly(2.0);
+        assertThat(valuesOf(sources.first("medians"))).containsExactly(2.0);
     }
 
     /** Camel K has the Kamelets, but no bean of QONNECT. */
@@ -182,7 +182,8 @@ class CsvSourceTest {
         Reading missing = sources.some("changing", reading -> reading.problem() != null);
         assertThat(missing.problem()).contains("changing.csv is missing");
         Files.copy(folder.resolve("plain.csv"), folder.resolve("changing.csv"));
-        assertThat(values(sources.some("changing", reading -> values(reading).contains(-2.0))))
+        assertThat(valuesOf(
+                        sources.some("changing", reading -> valuesOf(reading).contains(-2.0))))
                 .containsExactly(1.5, -2.0);
     }
 }

@@ -1,6 +1,6 @@
 package io.qonnect.signals.camel;
 
-import static io.qonnect.signals.camel.RunningSources.values;
+import static io.qonnect.signals.camel.RunningSources.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
@@ -220,7 +220,7 @@ class PrometheusPresetsTest {
     void computesValue(String source, String cluster, String metric, double value) {
         Reading reading = reading(source, cluster, metric);
         assertThat(reading.problem()).isNull();
-        assertThat(values(reading).get(0)).isCloseTo(value, withinPercentage(1));
+        assertThat(valuesOf(reading).get(0)).isCloseTo(value, withinPercentage(1));
     }
 
     /** In {@code steady}, Kepler's active watts would give 40 W for a core that adds 20. */
@@ -270,7 +270,7 @@ class PrometheusPresetsTest {
     void pricesEachKindOfNode(String type, String capacity, String metric, double value) {
         Map<String, String> nodes =
                 Map.of("node.kubernetes.io/instance-type", type, "qonnect.io/capacity-type", capacity);
-        assertThat(values(sources.some(
+        assertThat(valuesOf(sources.some(
                         "opencost",
                         reading -> nodes.equals(reading.subject().nodes())
                                 && reading.metric().equals(metric))))

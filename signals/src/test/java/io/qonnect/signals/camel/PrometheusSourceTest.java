@@ -1,6 +1,6 @@
 package io.qonnect.signals.camel;
 
-import static io.qonnect.signals.camel.RunningSources.values;
+import static io.qonnect.signals.camel.RunningSources.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -109,7 +109,7 @@ class PrometheusSourceTest {
     @Test
     void emitsOneMeasurementForEachClusterThatHoldsForThreePeriods() {
         List<Reading> readings = sources.first("by-label", 2);
-        assertThat(readings.stream().map(reading -> reading.subject().cluster() + " " + values(reading)))
+        assertThat(readings.stream().map(reading -> reading.subject().cluster() + " " + valuesOf(reading)))
                 .containsExactlyInAnyOrder("a [0.25]", "b [1.0E-5]");
         Reading.Interval interval = readings.get(0).intervals().get(0);
         assertThat(Duration.between(interval.from(), interval.until())).hasSeconds(60);
@@ -118,7 +118,7 @@ class PrometheusSourceTest {
 
     @Test
     void sendsTheQueryAsItIsWritten() {
-        assertThat(values(sources.first("text"))).containsExactly(0.25);
+        assertThat(valuesOf(sources.first("text"))).containsExactly(0.25);
         assertThat(sources.first("text").subject().selector()).isEqualTo(Map.of("region", "de", "tier", "edge"));
     }
 
@@ -138,7 +138,7 @@ class PrometheusSourceTest {
         Reading reading = sources.first(source);
         assertThat(reading.problem()).isNull();
         assertThat(reading.metric()).isEqualTo(metric);
-        assertThat(values(reading).get(0)).isCloseTo(value, within(1e-6));
+        assertThat(valuesOf(reading).get(0)).isCloseTo(value, within(1e-6));
     }
 
     @Test

@@ -101,7 +101,7 @@ final class RunningSources implements AutoCloseable {
                 .orElseThrow();
     }
 
-    static List<Double> values(Reading reading) {
+    static List<Double> valuesOf(Reading reading) {
         return reading.intervals().stream().map(Reading.Interval::value).toList();
     }
 

@@ -1,6 +1,6 @@
 package io.qonnect.signals.camel;
 
-import static io.qonnect.signals.camel.RunningSources.values;
+import static io.qonnect.signals.camel.RunningSources.valuesOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.kb.cluster.CarbonKind;
@@ -272,14 +272,14 @@ class WebSourcesTest {
     @Test
     void trustsTheCertificatesOfCaFile() {
         assertThat(sources.first("trusted").problem()).isNull();
-        assertThat(values(sources.first("trusted"))).containsExactly(1000.0);
+        assertThat(valuesOf(sources.first("trusted"))).containsExactly(1000.0);
     }
 
     @Test
     void readsLatestIntensityWithKey() {
         assertThat(request("maps").uri()).hasToString("/maps/carbon-intensity/latest?zone=DE");
         assertThat(request("maps").headers().getFirst("auth-token")).isEqualTo(KEY);
-        assertThat(values(sources.first("maps"))).containsExactly(302.0);
+        assertThat(valuesOf(sources.first("maps"))).containsExactly(302.0);
         assertThat(sources.first("maps").measured()).isTrue();
     }
 
@@ -304,7 +304,7 @@ class WebSourcesTest {
         assertThat(parts).extracting(part -> part.intervals().size()).containsExactly(700, 9 * 96 - 701);
         Reading.Interval last = parts.get(1).intervals().get(9 * 96 - 702);
         assertThat(Duration.between(last.from(), last.until())).hasMinutes(15);
-        assertThat(last.value() / values(parts.get(0)).get(0)).isCloseTo(-3.5 / 80, Offset.offset(1e-9));
+        assertThat(last.value() / valuesOf(parts.get(0)).get(0)).isCloseTo(-3.5 / 80, Offset.offset(1e-9));
     }
 
     @Test
@@ -329,7 +329,7 @@ class WebSourcesTest {
     void readsHalfHoursOfGreatBritain(String name, String path, double first) {
         assertThat(request(name).uri().toString())
                 .matches("/" + name + path.replace("TIME", "[-0-9]{10}T\\d\\d:\\d\\dZ"));
-        assertThat(values(sources.first(name))).containsExactly(first, 101.0, 102.0, 103.0);
+        assertThat(valuesOf(sources.first(name))).containsExactly(first, 101.0, 102.0, 103.0);
         assertThat(sources.first(name).intervals().get(3).until()).isEqualTo(minute(120));
     }
 
@@ -369,7 +369,7 @@ class WebSourcesTest {
     @ParameterizedTest
     @ValueSource(strings = {"recovers", "limited-briefly", "undelivered"})
     void triesAgainBeforeTheNextPeriod(String name) {
-        assertThat(values(sources.some(name, reading -> reading.problem() == null)))
+        assertThat(valuesOf(sources.some(name, reading -> reading.problem() == null)))
                 .containsExactly(302.0);
         assertThat(SERVICE.requests(name)).hasSize(2);
     }
@@ -416,7 +416,7 @@ class WebSourcesTest {
 
     @Test
     void takesAnAnswerWithAMereHint() {
-        assertThat(values(sources.first("hint"))).containsExactly(5.0);
+        assertThat(valuesOf(sources.first("hint"))).containsExactly(5.0);
     }
 
     @ParameterizedTest
@@ -455,7 +455,7 @@ class WebSourcesTest {
                 .map(reading -> reading.subject().selector() + " "
                         + (reading.isWithdrawal()
                                 ? "withdrawn"
-                                : Objects.requireNonNullElse(reading.problem(), values(reading))));
+                                : Objects.requireNonNullElse(reading.problem(), valuesOf(reading))));
     }
 
     @Test
@@ -510,7 +510,7 @@ class WebSourcesTest {
     @Test
     void givesTheWattsOfANodeAlthoughItsPastCannotBeRead() {
         List<Reading> readings = sources.first("no-past", 3);
-        assertThat(values(readings.get(0))).containsExactly(5.0);
+        assertThat(valuesOf(readings.get(0))).containsExactly(5.0);
         assertThat(readings.get(2).problem()).contains("too many samples");
     }
 }

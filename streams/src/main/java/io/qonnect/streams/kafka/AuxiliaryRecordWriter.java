@@ -122,7 +122,7 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
     }
 
     private void send(ProducerRecord<byte[], byte[]> record, int tries, long since) {
-        var unused = producer.send(record, (written, failure) -> {
+        var _ = producer.send(record, (written, failure) -> {
             if (failure == null) {
                 finish(record);
             } else if (failure instanceof TimeoutException
@@ -137,7 +137,7 @@ final class AuxiliaryRecordWriter implements AutoCloseable {
 
     private void sendLater(ProducerRecord<byte[], byte[]> record, int tries, long since, Exception failure) {
         try {
-            var unused = retries.schedule(
+            var _ = retries.schedule(
                     () -> sendAgain(record, tries + 1, since), DELAY.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException closed) {
             lose(record, failure);

@@ -158,50 +158,53 @@ public final class StreamEffectExecutor {
     }
 
     private void run(StreamEffect effect, @Nullable String trace) {
-        if (effect instanceof StreamEffect.StoreValue keep) {
-            Object value = keep.value();
-            store.put(keep.key(), value == null ? null : Json.bytes(value));
-        } else if (effect instanceof StreamEffect.Publish publish) {
-            forward(outputs.publish(), publish.key(), Json.bytes(publish.value()), outputs.type(), trace);
-        } else if (effect instanceof StreamEffect.Unpublish unpublish) {
-            forward(outputs.publish(), unpublish.key(), null, outputs.type(), trace);
-        } else if (effect instanceof StreamEffect.Archive archive) {
-            Wish wish = archive.wish();
-            forward(
-                    TopologyNodeNames.VERSIONS,
-                    archive.key(),
-                    wish == null ? null : Json.bytes(wish),
-                    outputs.type(),
-                    trace);
-        } else if (effect instanceof StreamEffect.ArchiveStored archive) {
-            forward(TopologyNodeNames.VERSIONS, archive.key(), store.get(archive.kept()), outputs.type(), trace);
-        } else if (effect instanceof StreamEffect.PublishTenant publish) {
-            forward(
-                    TopologyNodeNames.TENANTS,
-                    publish.tenant().namespace(),
-                    Json.bytes(publish.tenant()),
-                    "io.qonnect.tenant.v1",
-                    trace);
-        } else if (effect instanceof StreamEffect.AnnounceSealing announce) {
-            forward(
-                    TopologyNodeNames.KEYS,
-                    SealingStatus.KEY,
-                    Json.bytes(announce.status()),
-                    "io.qonnect.sealing.v1",
-                    trace);
-        } else if (effect instanceof StreamEffect.WriteDeadLetter refuse) {
-            String key = refuse.letter().key();
-            forward(
-                    outputs.deadLetters(),
-                    key == null ? "" : key,
-                    Json.bytes(refuse.letter()),
-                    "io.qonnect.dead-letter.v1",
-                    trace,
-                    new RecordHeader(
-                            DeadLetterTopicExtractor.HEADER,
-                            utf8(refuse.letter().topic())));
-        } else if (effect instanceof StreamEffect.EmitEvent emit) {
-            emitEvent(emit, trace);
+        switch (effect) {
+            case StreamEffect.StoreValue keep -> {
+                Object value = keep.value();
+                store.put(keep.key(), value == null ? null : Json.bytes(value));
+            }
+            case StreamEffect.Publish publish ->
+                forward(outputs.publish(), publish.key(), Json.bytes(publish.value()), outputs.type(), trace);
+            case StreamEffect.Unpublish unpublish ->
+                forward(outputs.publish(), unpublish.key(), null, outputs.type(), trace);
+            case StreamEffect.Archive archive -> {
+                Wish wish = archive.wish();
+                forward(
+                        TopologyNodeNames.VERSIONS,
+                        archive.key(),
+                        wish == null ? null : Json.bytes(wish),
+                        outputs.type(),
+                        trace);
+            }
+            case StreamEffect.ArchiveStored archive ->
+                forward(TopologyNodeNames.VERSIONS, archive.key(), store.get(archive.kept()), outputs.type(), trace);
+            case StreamEffect.PublishTenant publish ->
+                forward(
+                        TopologyNodeNames.TENANTS,
+                        publish.tenant().namespace(),
+                        Json.bytes(publish.tenant()),
+                        "io.qonnect.tenant.v1",
+                        trace);
+            case StreamEffect.AnnounceSealing announce ->
+                forward(
+                        TopologyNodeNames.KEYS,
+                        SealingStatus.KEY,
+                        Json.bytes(announce.status()),
+                        "io.qonnect.sealing.v1",
+                        trace);
+            case StreamEffect.WriteDeadLetter refuse -> {
+                String key = refuse.letter().key();
+                forward(
+                        outputs.deadLetters(),
+                        key == null ? "" : key,
+                        Json.bytes(refuse.letter()),
+                        "io.qonnect.dead-letter.v1",
+                        trace,
+                        new RecordHeader(
+                                DeadLetterTopicExtractor.HEADER,
+                                utf8(refuse.letter().topic())));
+            }
+            case StreamEffect.EmitEvent emit -> emitEvent(emit, trace);
         }
     }
 

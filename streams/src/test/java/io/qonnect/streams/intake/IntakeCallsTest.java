@@ -189,7 +189,7 @@ class IntakeCallsTest {
     }
 
     private Wish newest() {
-        return accepted.get(accepted.size() - 1);
+        return accepted.getLast();
     }
 
     private static List<String> marks(Wish wish) {

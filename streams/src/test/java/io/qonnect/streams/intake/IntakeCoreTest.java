@@ -336,7 +336,7 @@ class IntakeCoreTest {
     }
 
     private static String told(List<StreamEffect> effects) {
-        return text(effects.get(effects.size() - 1));
+        return text(effects.getLast());
     }
 
     private static String text(StreamEffect effect) {

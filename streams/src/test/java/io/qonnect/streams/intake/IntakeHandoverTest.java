@@ -342,7 +342,7 @@ class IntakeHandoverTest {
                 headers,
                 Instant.EPOCH,
                 RecordHeaders.CURRENT_REVISION));
-        return inbox.get(inbox.size() - 1);
+        return inbox.getLast();
     }
 
     /**

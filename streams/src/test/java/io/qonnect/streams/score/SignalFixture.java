@@ -283,7 +283,7 @@ final class SignalFixture {
     }
 
     ComponentScores scores() {
-        return sheets.get(sheets.size() - 1).components().get(0);
+        return sheets.getLast().components().get(0);
     }
 
     List<String> ranking() {

@@ -83,7 +83,7 @@ final class PodLogCopier implements AutoCloseable {
         }
     }
 
-    /** Lets the HTTP client write the file, because its {@code InputStream} swallows an interrupt in Java 17 (JDK-8294047). */
+    /** Appends the body of a successful answer to the log, and drops any other body. */
     private BodySubscriber<Path> appendToLog(ResponseInfo answer) {
         return answer.statusCode() == 200
                 ? BodySubscribers.ofFile(part.log(), StandardOpenOption.WRITE, StandardOpenOption.APPEND)

@@ -23,11 +23,9 @@ final class JavaRuntimeLinker {
     /** Folder of the runtime in the image. */
     static final String HOME = "/opt/java";
 
-    private static final String MODULES = "java.se,jdk.unsupported,jdk.crypto.ec,jdk.crypto.cryptoki,jdk.management,"
+    private static final String MODULES = "java.se,jdk.unsupported,jdk.crypto.cryptoki,jdk.management,"
             + "jdk.net,jdk.zipfs,jdk.security.auth,jdk.security.jgss,jdk.httpserver,jdk.jfr,jdk.localedata,jdk.charsets,"
             + "jdk.naming.dns";
-
-    private static final int ZIP_BY_NAME = 21;
 
     /** Libraries needed by native code in jars, such as RocksDB, but not by Java itself. */
     private static final List<String> FOR_JARS =
@@ -43,7 +41,7 @@ final class JavaRuntimeLinker {
         return Files.isExecutable(jlink())
                 ? Optional.empty()
                 : Optional.of("jlink is missing in " + home()
-                        + "; images need a whole JDK (Debian: apt-get install openjdk-17-jdk-headless).");
+                        + "; images need a whole JDK (Debian 13: apt-get install openjdk-25-jdk-headless).");
     }
 
     private static Path home() {
@@ -84,7 +82,7 @@ final class JavaRuntimeLinker {
                 "--strip-java-debug-attributes",
                 "--no-header-files",
                 "--no-man-pages",
-                "--compress=" + (Runtime.version().feature() < ZIP_BY_NAME ? "2" : "zip-6"),
+                "--compress=zip-6",
                 "--output",
                 target.toString());
         try {

@@ -27,6 +27,8 @@ public final class JvmCommand {
                 "-Xss256k",
                 "-XX:-UsePerfData",
                 "-Xshare:auto",
+                "--enable-native-access=ALL-UNNAMED",
+                "--sun-misc-unsafe-memory-access=allow",
                 "-XX:+ExitOnOutOfMemoryError"));
         jvm.command.addAll(List.of(options));
         return jvm;

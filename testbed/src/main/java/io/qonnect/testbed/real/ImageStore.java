@@ -87,7 +87,7 @@ final class ImageStore {
             copy(begin, store.resolve("containerd"));
         }
         ConfigFiles.write(store.resolve("containerd.toml"), NodeConfigFiles.containerd(store));
-        Path last = archives.get(archives.size() - 1).toAbsolutePath();
+        Path last = archives.getLast().toAbsolutePath();
         List<String> command = List.of("unshare", "--mount", "sh", "-c", IMPORT, store.toString(), last.toString());
         ChildProcess proc = ChildProcess.start(machine.inside(new ChildProcessSpec(
                 "import-" + last.getFileName(), command, Map.of(), store.resolve("import.log"), false)));

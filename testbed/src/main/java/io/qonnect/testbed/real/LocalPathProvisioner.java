@@ -40,7 +40,7 @@ public final class LocalPathProvisioner implements AutoCloseable {
         cluster.nodes().forEach(node -> node.localPathDisk().attach());
         LocalPathProvisioner provisioner = new LocalPathProvisioner(cluster);
         provisioner.createClass();
-        var unused = provisioner.thread.scheduleWithFixedDelay(
+        var _ = provisioner.thread.scheduleWithFixedDelay(
                 provisioner::reconcile, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         return provisioner;
     }

@@ -42,7 +42,7 @@ final class GoToolBuilder {
 
     static String noGo(GoTool tool) {
         return "Go is needed once to build " + tool.name() + " " + tool.version()
-                + " into the cache, and it is not on the PATH: install Go 1.26 or later (https://go.dev/dl) and try again."
+                + " into the cache, and it is not on the PATH: install Go 1.27 or later (https://go.dev/dl) and try again."
                 + (tool.equals(GoTool.ETCD) ? ETCD_INSTEAD : "");
     }
 

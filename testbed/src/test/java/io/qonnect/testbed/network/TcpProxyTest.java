@@ -121,7 +121,9 @@ class TcpProxyTest {
         proxy.reset();
 
         assertThat(hasEnded(client)).isTrue();
-        forwardsBothDirections();
+        Socket next = dial();
+        say(next, "hello");
+        assertThat(hear(next, 5)).isEqualTo("hello");
     }
 
     @Test

@@ -38,7 +38,7 @@ class PortAllocatorTest {
         AtomicBoolean done = new AtomicBoolean();
         Thread waiting = new Thread(() -> {
             while (!done.get()) {
-                var unused = PortAllocator.isListening(port);
+                var _ = PortAllocator.isListening(port);
             }
         });
         waiting.start();
@@ -90,7 +90,7 @@ class PortAllocatorTest {
                     .map(i -> PortAllocator.free())
                     .mapToObj(Integer::toString)
                     .collect(Collectors.joining(" ")));
-            var unused = System.in.read(); // blocks until the test ends
+            var _ = System.in.read(); // blocks until the test ends
         }
     }
 

@@ -46,10 +46,10 @@ class ExternalToolProviderTest {
         assertThat(tools().missing())
                 .hasValueSatisfying(reason -> assertThat(reason)
                         .contains("Go is needed once to build kubernetes v1.37.2")
-                        .contains("install Go 1.26 or later"));
+                        .contains("install Go 1.27 or later"));
         assertThatThrownBy(() -> tools().kubernetes(ProgressListener.SILENT))
                 .isInstanceOf(ToolsUnavailableException.class)
-                .hasMessageContaining("install Go 1.26 or later (https://go.dev/dl)");
+                .hasMessageContaining("install Go 1.27 or later (https://go.dev/dl)");
     }
 
     @Test

@@ -96,7 +96,7 @@ public final class MemberClusterWatch implements AutoCloseable {
      * of a small cluster.
      */
     public synchronized void start() {
-        var unused = http.isAlive(CONNECT_TIMEOUT);
+        var _ = http.isAlive(CONNECT_TIMEOUT);
         for (ListWatch<?> watch : watches) {
             Thread thread = new Thread(watch, "watch");
             thread.setDaemon(true);

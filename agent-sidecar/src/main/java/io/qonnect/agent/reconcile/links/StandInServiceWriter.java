@@ -100,7 +100,7 @@ final class StandInServiceWriter {
             if (!api.serves(endpoints.apiVersion(), endpoints.kind())) {
                 return false;
             }
-            var unused = api.get(endpoints);
+            var _ = api.get(endpoints);
             return true;
         } catch (ApiFailure failure) {
             if (failure.isForbidden()) {

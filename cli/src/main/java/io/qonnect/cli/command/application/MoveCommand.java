@@ -74,7 +74,7 @@ public final class MoveCommand extends BaseCommand {
                             ? "--hand-back takes no cluster."
                             : "To which cluster? Name it after the component, or give --hand-back.");
         }
-        String cluster = handBack ? null : new ClusterNameConverter().convert(more.get(more.size() - 1));
+        String cluster = handBack ? null : new ClusterNameConverter().convert(more.getLast());
         ApplicationName typed = more.size() == (handBack ? 1 : 2)
                 ? namespace.parse(name, more.get(0))
                 : namespace.parse(name, ApplicationName.Form.ComponentOrApplication);

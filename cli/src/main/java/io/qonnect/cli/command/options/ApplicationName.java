@@ -75,7 +75,7 @@ public final class ApplicationName {
     }
 
     private void addComponent(List<String> parts, @Nullable String namespace) {
-        add(parts.subList(0, parts.size() - 1), parts.get(parts.size() - 1), namespace);
+        add(parts.subList(0, parts.size() - 1), parts.getLast(), namespace);
     }
 
     private void add(List<String> parts, @Nullable String component, @Nullable String namespace) {
@@ -83,7 +83,7 @@ public final class ApplicationName {
             return;
         }
         String own = parts.size() == 2 || namespace == null ? parts.get(0) : namespace;
-        String name = parts.get(parts.size() - 1);
+        String name = parts.getLast();
         if (DnsLabel.is(own) && DnsLabel.is(name)) {
             readings.add(
                     new Reading(new Target(new AppKey(own, name), component), parts.size() == 1 && namespace == null));

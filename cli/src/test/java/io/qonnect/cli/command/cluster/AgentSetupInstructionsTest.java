@@ -12,7 +12,7 @@ class AgentSetupInstructionsTest {
         List<String> lines =
                 AgentSetupInstructions.lines("edge-7", "kafka:9092", null, "default", ConnectivityDriverType.VALUES);
 
-        assertThat(lines.get(lines.size() - 1)).matches("    '?/.+/bin/qonnect-agent'?");
+        assertThat(lines.getLast()).matches("    '?/.+/bin/qonnect-agent'?");
     }
 
     /**

@@ -175,6 +175,6 @@ public final class MetricSeriesAssembler {
     }
 
     private static Interval last(List<Interval> intervals) {
-        return intervals.get(intervals.size() - 1);
+        return intervals.getLast();
     }
 }

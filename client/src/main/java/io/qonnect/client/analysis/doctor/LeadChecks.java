@@ -38,7 +38,7 @@ final class LeadChecks {
         Optional<DiagnosisInput.Etcd> member =
                 snapshot.etcd().stream().filter(m -> m.fault() == null).findFirst();
         List<Term> terms = snapshot.view().terms();
-        Optional<Term> newest = terms.isEmpty() ? Optional.empty() : Optional.of(terms.get(terms.size() - 1));
+        Optional<Term> newest = terms.isEmpty() ? Optional.empty() : Optional.of(terms.getLast());
         excludedLead(snapshot, findings);
         member.ifPresentOrElse(
                 m -> lease(m, newest, snapshot, findings),

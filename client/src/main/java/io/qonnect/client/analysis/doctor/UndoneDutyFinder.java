@@ -36,8 +36,8 @@ final class UndoneDutyFinder {
                 .filter(event -> event.reason().equals(EventReasons.TERM_ENDED)
                         && event.at().isAfter(lastTerm))
                 // a lead that was frozen reports the end of its term after its successor has begun
-                .filter(event -> view.terms().isEmpty()
-                        || view.terms().get(view.terms().size() - 1).lead().equals(event.source()))
+                .filter(event ->
+                        view.terms().isEmpty() || view.terms().getLast().lead().equals(event.source()))
                 .map(event -> new Duty(
                         event.at(), "No lead has taken over since the last one stopped: " + event.message() + "."));
         return Stream.of(succession, undecidedWishes(view), unnoticedLosses(view))

@@ -156,8 +156,7 @@ final class IncidentActionFinder {
     private static String who(List<Victim> victims) {
         ComponentKey first = victims.get(0).key();
         String application = DisplayFormatter.app(first.application());
-        if (victims.size() > 2
-                || !victims.get(victims.size() - 1).key().application().equals(first.application())) {
+        if (victims.size() > 2 || !victims.getLast().key().application().equals(first.application())) {
             return victims.size() + " components";
         }
         return victims.stream().map(victim -> victim.key().component()).collect(Collectors.joining(" and ")) + " of "

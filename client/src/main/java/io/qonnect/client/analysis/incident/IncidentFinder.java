@@ -49,12 +49,10 @@ public final class IncidentFinder {
         List<List<Victim>> groups = new ArrayList<>();
         for (Victim victim : victims) {
             if (groups.isEmpty()
-                    || victim.since()
-                            .isAfter(
-                                    groups.get(groups.size() - 1).get(0).since().plus(TOGETHER_WITHIN))) {
+                    || victim.since().isAfter(groups.getLast().get(0).since().plus(TOGETHER_WITHIN))) {
                 groups.add(new ArrayList<>());
             }
-            groups.get(groups.size() - 1).add(victim);
+            groups.getLast().add(victim);
         }
         return groups.stream()
                 .map(group -> incident(view, group))

@@ -42,7 +42,7 @@ final class IncidentFormatter {
         }
         if (!recovered.isEmpty()) {
             String longest = span(recovered.get(0).waitedSeconds());
-            String shortest = span(recovered.get(recovered.size() - 1).waitedSeconds());
+            String shortest = span(recovered.getLast().waitedSeconds());
             String who = suffering.isEmpty()
                     ? "Nothing is down. " + DisplayFormatter.count(recovered.size(), "component")
                     : Integer.toString(recovered.size());

@@ -284,7 +284,7 @@ public final class ComponentPathBuilder {
     private static List<ComponentPath.Visit> merged(List<ComponentPath.Visit> visits) {
         List<ComponentPath.Visit> merged = new ArrayList<>();
         for (ComponentPath.Visit visit : visits) {
-            ComponentPath.Visit last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            ComponentPath.Visit last = merged.isEmpty() ? null : merged.getLast();
             if (last != null && !last.lost() && last.cluster().equals(visit.cluster())) {
                 merged.set(
                         merged.size() - 1,

@@ -55,6 +55,6 @@ public record TimeGrid(List<Long> times) {
     }
 
     long last() {
-        return times.get(times.size() - 1);
+        return times.getLast();
     }
 }

@@ -120,7 +120,7 @@ public final class ScanPlanner {
         List<Ranked> order = all.stream()
                 .map(one -> new Ranked(one, one.gains(goal)))
                 .sorted(Comparator.comparing((Ranked one) -> !one.workload.pins.isEmpty())
-                        .thenComparing(one ->
+                        .thenComparingDouble(one ->
                                 one.gains.isEmpty() ? 0 : -one.gains.get(0).getValue()))
                 .toList();
         List<Row> rows = new ArrayList<>();

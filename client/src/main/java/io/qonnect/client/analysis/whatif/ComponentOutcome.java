@@ -120,7 +120,7 @@ record ComponentOutcome(
         if (sums.isEmpty()) {
             return Optional.empty();
         }
-        String last = sums.get(sums.size() - 1);
+        String last = sums.getLast();
         String subject = sums.size() == 1
                 ? "sum of " + last + " rests "
                 : "sums of " + String.join(", ", sums.subList(0, sums.size() - 1)) + " and " + last + " rest ";

@@ -32,9 +32,9 @@ public final class PlacementBlockers {
                 .filter(e -> e.reason().startsWith(EventReasons.MASS_FAILURE)
                         || e.reason().equals(EventReasons.LEADER_CHANGED))
                 .toList();
-        return events.isEmpty() || !events.get(events.size() - 1).reason().equals(EventReasons.MASS_FAILURE)
+        return events.isEmpty() || !events.getLast().reason().equals(EventReasons.MASS_FAILURE)
                 ? Optional.empty()
-                : Optional.of(events.get(events.size() - 1).message());
+                : Optional.of(events.getLast().message());
     }
 
     /** Whether an undeclared copy is the one that its component's Pending reason names. */

@@ -240,7 +240,7 @@ final class OidcLogin implements Login {
         }
         CompletableFuture<OidcSession> renewal = renewals.get(
                 session,
-                unused -> provider()
+                _ -> provider()
                         .compose(known -> known.renew(session, token))
                         .onFailure(failed -> logRefusal("The renewal of a session", failed))
                         .toCompletionStage()

@@ -47,7 +47,7 @@ public final class TrialLog {
     public void record(String component, TrialMove trial) {
         TrialMove before = trials.put(component, trial);
         if (!trial.equals(before)) {
-            onStep.accept(trial.steps().get(trial.steps().size() - 1));
+            onStep.accept(trial.steps().getLast());
         }
     }
 

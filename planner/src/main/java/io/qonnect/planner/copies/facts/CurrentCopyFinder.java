@@ -45,7 +45,7 @@ public final class CurrentCopyFinder {
                 .filter(c -> c.is(CopyState.Serving) || c.is(CopyState.Draining))
                 .max(Comparator.comparing((CopyDraft c) -> !draft.isFailing(c))
                         .thenComparing(c -> c.is(CopyState.Serving))
-                        .thenComparing(c -> c.generation())
+                        .thenComparingLong(c -> c.generation())
                         .thenComparing(c -> c.cluster, Comparator.reverseOrder()));
         return best.orElse(null);
     }

@@ -156,7 +156,7 @@ public final class DecisionEventFactory {
             case Over -> EventReasons.SERVICE_LEVEL_MET;
         };
         boolean good = now.phase() == TrialMove.Phase.Improved || now.phase() == TrialMove.Phase.Over;
-        String step = now.steps().get(now.steps().size() - 1);
+        String step = now.steps().getLast();
         events.add(event(next.at(), good ? Severity.Normal : Severity.Warning, code, key, component, null, step));
     }
 

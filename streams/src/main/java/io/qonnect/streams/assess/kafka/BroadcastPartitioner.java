@@ -12,6 +12,7 @@ import org.apache.kafka.streams.processor.StreamPartitioner;
  */
 final class BroadcastPartitioner implements StreamPartitioner<byte[], byte[]> {
     @Override
+    @SuppressWarnings("removal") // Kafka 4.4 deprecates this method, but an implementation must still have it
     public Optional<Set<Integer>> partitions(String topic, byte[] key, byte[] value, int count) {
         return Optional.of(IntStream.range(0, count).boxed().collect(Collectors.toSet()));
     }

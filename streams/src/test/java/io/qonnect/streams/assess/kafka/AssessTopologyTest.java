@@ -148,6 +148,6 @@ class AssessTopologyTest {
     private ClusterProfile last() {
         List<ClusterProfile> profiles = driver.values(Topics.CLUSTER_PROFILES, ClusterProfile.class);
         assertThat(profiles).isNotEmpty();
-        return profiles.get(profiles.size() - 1);
+        return profiles.getLast();
     }
 }

@@ -22,7 +22,7 @@ final class CommandTopicReplayer {
         List<ConsumerRecord<byte[], byte[]>> log = read(bootstrap, Topics.commands(cluster));
         try (KafkaProducer<byte[], byte[]> producer = BenchmarkProducerFactory.bytes(bootstrap)) {
             for (ConsumerRecord<byte[], byte[]> record : log) {
-                var unused = producer.send(new ProducerRecord<>(
+                var _ = producer.send(new ProducerRecord<>(
                         record.topic(), record.partition(), record.key(), record.value(), record.headers()));
             }
             producer.flush();

@@ -103,7 +103,7 @@ final class DemoScenario implements AutoCloseable {
             SimulatedUsers users,
             DemoNarrator narrator) {
         this.users = users;
-        this.timeout = users == SimulatedUsers.NONE ? TIMEOUT : TIMEOUT_WITH_USERS;
+        this.timeout = users.equals(SimulatedUsers.NONE) ? TIMEOUT : TIMEOUT_WITH_USERS;
         this.target = target;
         this.faults = faults;
         this.application = application;
@@ -176,7 +176,7 @@ final class DemoScenario implements AutoCloseable {
         // Choose an objective that forces a move, to show that the newly elected lead works. Runs with simulated users
         // have few clusters, so the earlier failover has already moved the components to the best cluster for energy.
         // The objective of such a run is therefore cost.
-        Objective wish = users == SimulatedUsers.NONE ? Objective.energy : Objective.cost;
+        Objective wish = users.equals(SimulatedUsers.NONE) ? Objective.energy : Objective.cost;
         step("lead " + lead + " is killed, and the objective changes to " + wish, Requirements.moved(wish), () -> {
             faults.kill(lead);
             client.wish(wish);
@@ -221,10 +221,7 @@ final class DemoScenario implements AutoCloseable {
                     client.publishWithCarbonObjective();
                 });
         carbonRates = CarbonRates.of(
-                application.spec(),
-                results.get(results.size() - 1),
-                client.now().profiles(),
-                SimulatedCarbonCurves.fullSun(dawn));
+                application.spec(), results.getLast(), client.now().profiles(), SimulatedCarbonCurves.fullSun(dawn));
         if (!client.awaitRecordedMove(dawn, REPORT_TIME)) {
             failLastStep("the history has no move");
         }
@@ -237,7 +234,7 @@ final class DemoScenario implements AutoCloseable {
 
     private void failLastStep(String problem) {
         narrator.warn("wrong: " + problem);
-        results.set(results.size() - 1, results.get(results.size() - 1).failing(problem));
+        results.set(results.size() - 1, results.getLast().failing(problem));
     }
 
     private void step(String name, Requirements requirements, Runnable action) throws InterruptedException {

@@ -75,7 +75,7 @@ public final class FederationFlags {
         checkReplicas(clusterKind);
         // called only for its validation: throws before anything starts if the environment sets an invalid partition
         // count
-        var unused = RequiredTopicCreator.sharedTopics(System.getenv());
+        var _ = RequiredTopicCreator.sharedTopics(System.getenv());
         if (!profile().equals("fast") && !profile().equals("default")) {
             throw RequestFailed.usage("--profile is \"" + profile() + "\"; it must be fast or default.");
         }
@@ -141,7 +141,7 @@ public final class FederationFlags {
         }
         hint.accept(
                 "Member clusters: sim, simulated in one JVM; --clusters kube takes real control planes and builds them"
-                        + " once with Go 1.26 or later.");
+                        + " once with Go 1.27 or later.");
         return ClusterKind.sim;
     }
 

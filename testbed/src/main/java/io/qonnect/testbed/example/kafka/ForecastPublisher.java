@@ -30,7 +30,7 @@ public final class ForecastPublisher implements AutoCloseable {
         this.published = published;
         this.log = log;
         // looks at the wall clock each minute, because timers stand still while the machine sleeps
-        var unused = timer.scheduleWithFixedDelay(this::publishIfDue, 0, 1, TimeUnit.MINUTES);
+        var _ = timer.scheduleWithFixedDelay(this::publishIfDue, 0, 1, TimeUnit.MINUTES);
     }
 
     private void publishIfDue() {

@@ -52,8 +52,7 @@ final class WorkQueue {
     /** Queues a task after a delay, unless the queue is stopped in between. */
     synchronized void enqueueAfter(long millis, String name, Runnable task) {
         long expectedStopCount = stopCount;
-        var unused =
-                threads.schedule(() -> enqueueIfCurrent(expectedStopCount, name, task), millis, TimeUnit.MILLISECONDS);
+        var _ = threads.schedule(() -> enqueueIfCurrent(expectedStopCount, name, task), millis, TimeUnit.MILLISECONDS);
     }
 
     private synchronized void enqueueIfCurrent(long expectedStopCount, String name, Runnable task) {

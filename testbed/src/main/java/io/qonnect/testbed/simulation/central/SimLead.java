@@ -323,62 +323,63 @@ public final class SimLead {
     }
 
     private void applyEffect(LeadEffect effect) {
-        if (effect instanceof LeadEffect.Append append) {
-            Decision decision = append.decision();
-            decisionLog.checker().leads.checkAppend(decision);
-            if (decision.application() != null) {
-                decisionLog.checker().sheets.checkDecision(decision);
-                Optional<Decision> before = decisionLog.checker().before(decision, core.decisionLog());
-                before.ifPresent(
-                        last -> decisionLog.checker().knowledge.decided(last, decision, this::receivesHeartbeats));
-                decisionLog.checker().lastCopyRules.checkDecision(before, decision);
-                if (before.isEmpty()) {
-                    AppKey app = decision.application();
+        switch (effect) {
+            case LeadEffect.Append append -> {
+                Decision decision = append.decision();
+                decisionLog.checker().leads.checkAppend(decision);
+                if (decision.application() != null) {
+                    decisionLog.checker().sheets.checkDecision(decision);
+                    Optional<Decision> before = decisionLog.checker().before(decision, core.decisionLog());
+                    before.ifPresent(
+                            last -> decisionLog.checker().knowledge.decided(last, decision, this::receivesHeartbeats));
+                    decisionLog.checker().lastCopyRules.checkDecision(before, decision);
+                    if (before.isEmpty()) {
+                        AppKey app = decision.application();
+                        decisionLog
+                                .checker()
+                                .sheets
+                                .onFirstDecision(
+                                        decision,
+                                        copy -> decisionLog
+                                                .checker()
+                                                .lastCopyRules
+                                                .isReported(name, app.component(copy.component()), copy.cluster()));
+                    }
+                    silence.checkDecision(before, decision, engine.now());
+                    decisionLog.checker().checkSpread(before, decision, this::receivesHeartbeats);
+                    before.ifPresent(last -> calls.checkDecision(last, decision, this::receivesHeartbeats));
                     decisionLog
                             .checker()
-                            .sheets
-                            .onFirstDecision(
+                            .cronJobRules
+                            .onDecision(
+                                    before,
                                     decision,
-                                    copy -> decisionLog
-                                            .checker()
-                                            .lastCopyRules
-                                            .isReported(name, app.component(copy.component()), copy.cluster()));
+                                    cluster -> core.state(cluster).reachable());
+                    decisionLog
+                            .checker()
+                            .leads
+                            .checkDecision(decision, lease.heldLease(), core.decisionLog(), catchUp.topics());
+                } else {
+                    LeadRules.checkTermStart(decision, core.decisionLog());
                 }
-                silence.checkDecision(before, decision, engine.now());
-                decisionLog.checker().checkSpread(before, decision, this::receivesHeartbeats);
-                before.ifPresent(last -> calls.checkDecision(last, decision, this::receivesHeartbeats));
-                decisionLog
-                        .checker()
-                        .cronJobRules
-                        .onDecision(
-                                before, decision, cluster -> core.state(cluster).reachable());
-                decisionLog
-                        .checker()
-                        .leads
-                        .checkDecision(decision, lease.heldLease(), core.decisionLog(), catchUp.topics());
-            } else {
-                LeadRules.checkTermStart(decision, core.decisionLog());
+                producer.append(decision);
             }
-            producer.append(decision);
-        } else if (effect instanceof LeadEffect.EndTerm end) {
-            endTerm(end);
-        } else if (effect instanceof LeadEffect.Trim trim) {
-            trim((int) trim.before());
-        } else if (effect instanceof LeadEffect.RequestRescore rescoreRequest) {
-            world.log.append(
-                    SimKafkaTopics.RESCORE,
-                    rescoreRequest.rescore().application().toString(),
-                    rescoreRequest.rescore());
-        } else if (effect instanceof LeadEffect.WriteBaseline write) {
-            output.write(write);
-        } else if (effect instanceof LeadEffect.ReadReports read) {
-            catchUp.requestCatchUp(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
-        } else if (effect instanceof LeadEffect.EmitEvent emit) {
-            world.observer.emitted(emit.event());
-            emit(emit.event());
-            silence.onEvent(emit.event(), engine.now());
-        } else if (effect instanceof LeadEffect.WakeAt wake) {
-            wakeAt = wake.nanos();
+            case LeadEffect.EndTerm end -> endTerm(end);
+            case LeadEffect.Trim trim -> trim((int) trim.before());
+            case LeadEffect.RequestRescore rescoreRequest ->
+                world.log.append(
+                        SimKafkaTopics.RESCORE,
+                        rescoreRequest.rescore().application().toString(),
+                        rescoreRequest.rescore());
+            case LeadEffect.WriteBaseline write -> output.write(write);
+            case LeadEffect.ReadReports read ->
+                catchUp.requestCatchUp(new LeadInput.ReportsReadTo(read.cluster(), read.askedNanos()));
+            case LeadEffect.EmitEvent emit -> {
+                world.observer.emitted(emit.event());
+                emit(emit.event());
+                silence.onEvent(emit.event(), engine.now());
+            }
+            case LeadEffect.WakeAt wake -> wakeAt = wake.nanos();
         }
     }
 

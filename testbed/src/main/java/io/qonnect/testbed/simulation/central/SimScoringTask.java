@@ -61,18 +61,17 @@ public final class SimScoringTask extends SimStreamsTask {
     @Override
     List<StreamEffect> record(String topic, int offset, SimKafkaTopics.Entry entry) {
         advance();
-        Object value = entry.value();
-        if (value instanceof Wish wish) {
-            return core.onWish(wish);
-        } else if (value instanceof ClusterProfile profile) {
-            return core.onProfile(profile, offset);
-        } else if (value instanceof RescoreRequest rescore) {
-            world.count("asked for more places");
-            return core.onRescore(rescore);
-        }
-        return value instanceof byte[] bytes
-                ? core.onPlacement(Json.tryRead(bytes, Placement.class).orElseThrow())
-                : core.onPlacementGone(ComponentKey.parse(entry.key()));
+        return switch (entry.value()) {
+            case Wish wish -> core.onWish(wish);
+            case ClusterProfile profile -> core.onProfile(profile, offset);
+            case RescoreRequest rescore -> {
+                world.count("asked for more places");
+                yield core.onRescore(rescore);
+            }
+            case byte[] bytes ->
+                core.onPlacement(Json.tryRead(bytes, Placement.class).orElseThrow());
+            case null, default -> core.onPlacementGone(ComponentKey.parse(entry.key()));
+        };
     }
 
     @Override

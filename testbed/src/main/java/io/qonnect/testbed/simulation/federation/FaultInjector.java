@@ -50,7 +50,7 @@ final class FaultInjector {
                 return fault;
             }
         }
-        return faults.get(faults.size() - 1);
+        return faults.getLast();
     }
 
     private void inject(Fault fault) {

@@ -32,7 +32,7 @@ public final class ShadowLead {
     }
 
     public void read(InputArrival arrival, LeadInput input) {
-        topics.get(topics.size() - 1).add(new RecordedInput(arrival, input));
+        topics.getLast().add(new RecordedInput(arrival, input));
     }
 
     /**

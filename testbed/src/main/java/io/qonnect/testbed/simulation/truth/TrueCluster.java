@@ -70,6 +70,6 @@ public record TrueCluster(
 
     public TruePool poolOf(TrueComponent component) {
         List<TruePool> allowed = poolsFor(component);
-        return allowed.get(allowed.size() - 1);
+        return allowed.getLast();
     }
 }

@@ -95,7 +95,7 @@ public record HelmTargetCluster(HelmCapabilities common, HelmCapabilities widest
                 .toList();
         return new HelmTargetCluster(
                 new HelmCapabilities(versions.isEmpty() ? null : versions.get(0), all),
-                new HelmCapabilities(versions.isEmpty() ? null : versions.get(versions.size() - 1), any),
+                new HelmCapabilities(versions.isEmpty() ? null : versions.getLast(), any),
                 remarks);
     }
 

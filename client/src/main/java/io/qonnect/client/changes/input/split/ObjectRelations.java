@@ -120,10 +120,10 @@ final class ObjectRelations {
     /** Orders workloads by their likeness to an object: by common images, then labels, then the beginning of their names. */
     static Comparator<JsonNode> likenessTo(JsonNode object) {
         return Comparator.comparing((JsonNode workload) -> !Collections.disjoint(images(object), images(workload)))
-                .thenComparing(workload -> object.at("/metadata/labels").properties().stream()
+                .thenComparingLong(workload -> object.at("/metadata/labels").properties().stream()
                         .filter(workload.at("/metadata/labels").properties()::contains)
                         .count())
-                .thenComparing(workload ->
+                .thenComparingInt(workload ->
                         name(object).startsWith(name(workload)) ? name(workload).length() : 0);
     }
 

@@ -49,7 +49,7 @@ public final class ClusterChoiceRule {
             return Stream.empty();
         }
         return draft.slots.numbered(component.name()).stream()
-                .sorted(Comparator.comparing((Slot slot) -> rankOf(CurrentCopyFinder.of(draft, slot), sheet))
+                .sorted(Comparator.comparingInt((Slot slot) -> rankOf(CurrentCopyFinder.of(draft, slot), sheet))
                         .reversed());
     }
 

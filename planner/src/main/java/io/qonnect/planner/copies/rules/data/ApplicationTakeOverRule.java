@@ -106,7 +106,7 @@ public final class ApplicationTakeOverRule {
                         && draft.copy(name, source.cluster()) == null
                         && !draft.failures.hasFailed(name, source.cluster()))
                 .filter(source -> draft.input.secrets().allows(component, source.cluster()))
-                .max(Comparator.comparing(Source::relevance));
+                .max(Comparator.comparingInt(Source::relevance));
         if (usable.isPresent()) {
             start(usable.get());
         } else if (draft.input.spec().isExclusive() && !running.isEmpty()) {
@@ -143,7 +143,7 @@ public final class ApplicationTakeOverRule {
                         entry.all().contains(id) && !draft.input.facts().forgotten(entry.cluster()))
                 .map((CopyObjects entry) ->
                         new Source(giver, id, entry.cluster(), decision.copy(entry.component(), entry.cluster())))
-                .max(Comparator.comparing(Source::relevance));
+                .max(Comparator.comparingInt(Source::relevance));
     }
 
     /** Whether the object is a claim with data, or its copy uses claims that the component is going to use. */

@@ -64,7 +64,7 @@ public final class HandoverPlacementRule {
                 .flatMap(donor -> Stream.ofNullable(draft.copy(donor.component(), donor.cluster())))
                 .filter(copy -> copy.state().runs() && draft.isReachable(copy))
                 .max(Comparator.comparing((CopyDraft copy) -> copy.is(CopyState.Serving))
-                        .thenComparing(
+                        .thenComparingInt(
                                 copy -> inherited(objects.of(copy), component).size()))
                 .ifPresent(donor -> inherit(component, donor, isNew));
     }

@@ -113,7 +113,7 @@ public final class SlotRule {
                         .thenComparing(copy -> !draft.hasHeartbeats(copy))
                         .thenComparing(copy ->
                                 draft.input.facts().leaving(copy.cluster).isPresent())
-                        .thenComparing(copy -> sheet.rankOf(component, copy.cluster)))
+                        .thenComparingInt(copy -> sheet.rankOf(component, copy.cluster)))
                 .toList();
         return SlotSet.apartFirst(draft, component, ranked, copy -> copy.cluster).stream()
                 .limit(count)
