@@ -1,12 +1,12 @@
 # shellcheck shell=bash disable=SC2154
-# Takes the native parts of a release from Debian 12, for every architecture, without installing or running a package.
-# For each architecture, $work/debian/ARCHITECTURE gets: runtime (Java), base (the files of an image), etcd, and their
-# SBOM entries as java.json, base.json and etcd.json.
+# Takes the native parts of a release from Debian 13, for every architecture, without installing a package.
+# For each architecture, $work/debian/ARCHITECTURE gets: runtime (Java), glibc, base (the files of an image), etcd,
+# and their SBOM entries as java.json, glibc.json, base.json and etcd.json.
 
-java_packages=(openjdk-17-jre-headless openjdk-17-jdk-headless)
+java_packages=(openjdk-25-jre-headless openjdk-25-jdk-headless)
 base_packages=(busybox libc6 libgcc-s1 libstdc++6 zlib1g)
 # Camel and Kafka need most of java.se, and jdk.unsupported.
-java_modules=java.se,jdk.charsets,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth
+java_modules=java.se,jdk.charsets,jdk.httpserver,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth
 java_modules+=,jdk.security.jgss,jdk.unsupported,jdk.zipfs
 # Java searches the class path for each of its security providers that is missing, and would load all of Bouncy Castle on the way.
 java_modules+=,java.smartcardio,jdk.crypto.cryptoki
@@ -30,31 +30,48 @@ unpack() {
     dpkg-deb --show --showformat='${Package} ${Version} ${Architecture}\n' "$file"
   done | jq --raw-input --slurp '{components: [split("\n")[] | select(. != "") | split(" ") | {
     type: "library", name: .[0], version: .[1],
-    purl: "pkg:deb/debian/\(.[0] | @uri)@\(.[1] | @uri)?arch=\(.[2])&distro=debian-12"
+    purl: "pkg:deb/debian/\(.[0] | @uri)@\(.[1] | @uri)?arch=\(.[2])&distro=debian-13"
   }]}' >"$folder.json"
 }
 
-jdk_of() { echo "$work/debian/$1/java/usr/lib/jvm/java-17-openjdk-$1"; }
+jdk_of() { echo "$work/debian/$1/java/usr/lib/jvm/java-25-openjdk-$1"; }
+
+# Runs an unpacked program with the libraries of Debian 13, which may be newer than those of this machine.
+run_unpacked() {
+  local libraries=("$work/debian/$(dpkg --print-architecture)"/base/usr/lib/*-linux-gnu)
+  "${libraries[0]}"/ld-linux-* --library-path "${libraries[0]}" "$@"
+}
+
+# Points the links of an unpacked Java at its own settings, instead of those in this machine's /etc.
+relink_settings() {
+  local link
+  find "$(jdk_of "$1")" -lname '/etc/*' | while read -r link; do
+    ln -sfn "$work/debian/$1/java$(readlink "$link")" "$link"
+  done
+}
 
 link_runtime() {
   local jdk runtime=$work/debian/$1/runtime library
   jdk=$(jdk_of "$1")
   # jlink must have the version of the modules, so it comes from the same packages
-  "$(jdk_of "$(dpkg --print-architecture)")/bin/jlink" -J-XX:+UseSerialGC --module-path "$jdk/jmods" \
+  run_unpacked "$(jdk_of "$(dpkg --print-architecture)")/bin/jlink" -J-XX:+UseSerialGC --module-path "$jdk/jmods" \
     --add-modules "$java_modules" --no-header-files --no-man-pages --output "$runtime"
   # the libraries in Debian's modules have debug symbols; those of its JRE have none
   (cd "$runtime" && find lib -name '*.so') | while read -r library; do
     [[ ! -f $jdk/$library ]] || cp "$jdk/$library" "$runtime/$library"
   done
-  cp "$work/debian/$1"/java/usr/share/doc/openjdk-17-jre-headless/copyright "$runtime/legal/"
+  cp "$work/debian/$1"/java/usr/share/doc/openjdk-25-jre-headless/copyright "$runtime/legal/"
   chmod -R u+w "$runtime"
 }
 
 # Adds what every image has to a folder of unpacked packages, and removes their documents except for the licenses.
 finish_base() {
-  local base=$1 program
+  local base=$1 folder program
   find "$base/usr/share/doc" \( -type l -o -type f ! -name copyright \) -delete
-  for program in $("$work/debian/$(dpkg --print-architecture)/busybox" --list); do
+  for folder in bin lib lib64; do
+    [[ ! -d $base/usr/$folder ]] || ln -s usr/$folder "$base/$folder"
+  done
+  for program in $(run_unpacked "$work/debian/$(dpkg --print-architecture)/base/usr/bin/busybox" --list); do
     [[ -e $base/bin/$program ]] || ln -s busybox "$base/bin/$program"
   done
   mkdir -p "$base/etc"
@@ -78,18 +95,30 @@ fetch_debian() {
     state=$work/debian/$architecture/apt
     mkdir -p "$state/lists/partial"
     printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] %s main\n' \
-      "${DEBIAN_MIRROR:-http://deb.debian.org/debian} bookworm" \
-      "${DEBIAN_SECURITY_MIRROR:-http://deb.debian.org/debian-security} bookworm-security" >"$state/sources.list"
+      "${DEBIAN_MIRROR:-http://deb.debian.org/debian} trixie" \
+      "${DEBIAN_SECURITY_MIRROR:-http://deb.debian.org/debian-security} trixie-security" >"$state/sources.list"
     apt_for "$architecture" --error-on=any update
     unpack "$architecture" java "${java_packages[@]}"
     unpack "$architecture" base "${base_packages[@]}"
+    unpack "$architecture" glibc libc6
     unpack "$architecture" etcd etcd-server
-    cp "$work/debian/$architecture/base/bin/busybox" "$work/debian/$architecture/"
+    relink_settings "$architecture"
   done
   for architecture in "${architectures[@]}"; do
     link_runtime "$architecture"
     make_base "$architecture"
   done
+}
+
+# Copies Java into an archive, with the glibc that release/java starts it with on older systems.
+install_runtime() {
+  local runtime=$2/runtime glibc=$work/debian/$1/glibc/usr
+  cp -rL "$work/debian/$1/runtime" "$runtime"
+  mv "$runtime/bin/java" "$runtime/bin/java.bin"
+  cp "$source/release/java" "$runtime/bin/"
+  mkdir "$runtime/glibc"
+  cp "$glibc"/lib/*-linux-gnu/ld-linux-* "$runtime/glibc/ld.so"
+  cp "$glibc"/lib/*-linux-gnu/lib{c,dl,m,pthread,rt}.so.? "$glibc/share/doc/libc6/copyright" "$runtime/glibc/"
 }
 
 # Copies etcd to the folder in which `qonnect demo` looks for it, which is named as uname names the machine.

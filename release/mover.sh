@@ -1,12 +1,12 @@
 # shellcheck shell=bash disable=SC2154
 # Makes the files of the mover's image for every architecture: restic, busybox and the certificates of public authorities.
-# Debian 12's restic is too old, so Go builds it from its module. For each architecture, $work/debian/ARCHITECTURE gets:
+# Go builds restic from its module, in the version that the agent is tested with. For each architecture, $work/debian/ARCHITECTURE gets:
 # mover (the files), and their SBOM entries as mover.json and restic.json.
 
 restic_module=github.com/restic/restic@v0.18.1
 restic_sum=h1:XmTfPA6+cUP2hPKXjUhHTj0GNfoWM1G1uhf+Ssg/j1M=
 # One version of Go, so that the same commit gives the same bytes.
-go_version=1.26.8
+go_version=1.27.5
 
 # Prints the folder of Go's toolchain. Any Go can download another as a module, whose files are not executable.
 go_toolchain() {

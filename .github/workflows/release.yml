@@ -13,9 +13,9 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     # buildah needs to create namespaces; without an init process, ended processes stay as zombies and `down` waits for them
-    container: {image: 'debian:12', options: --privileged --init}
+    container: {image: 'debian:13', options: --privileged --init}
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends buildah ca-certificates curl git golang-go jq maven openjdk-17-jdk-headless
+      - run: apt-get update && apt-get install -y --no-install-recommends buildah ca-certificates curl git golang-go jq openjdk-25-jdk-headless
       - uses: actions/checkout@v5.0.0
         with: {persist-credentials: false}
       - shell: bash
