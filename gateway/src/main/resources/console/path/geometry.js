@@ -40,7 +40,7 @@ export function timeTicks(from, until, most) {
   const ticks = [];
   const date = new Date(from * 1000);
   // The steps are taken on the wall clock, so that a tick stays at midnight when daylight saving time begins.
-  for (date.setHours(0, 0, 0, 0); date.getTime() <= until * 1000; ) {
+  for (date.setHours(0, 0, 0, 0); date.getTime() <= until * 1000;) {
     const time = date.getTime() / 1000;
     if (time >= from) ticks.push(time);
     date.setSeconds(step);
