@@ -20,13 +20,20 @@ import io.qonnect.routes.kafka.KafkaSettings;
 import io.qonnect.routes.process.Mailbox;
 import io.qonnect.testbed.access.CertificateAuthority;
 import io.qonnect.testbed.access.KafkaUsers;
+import io.qonnect.testbed.federation.Distribution;
 import io.qonnect.testbed.kafka.Broker;
 import io.qonnect.testbed.kafka.FederationTopicInitializer;
+import io.qonnect.testbed.process.ChildProcess;
+import io.qonnect.testbed.process.ChildProcessSpec;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
@@ -44,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LateKafkaUserIT {
     private static final Duration SILENCE = Duration.ofSeconds(5);
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final TopicPartition LOG = new TopicPartition(Topics.DECISIONS, 0);
 
     private static Broker broker;
@@ -102,6 +110,37 @@ class LateKafkaUserIT {
 
             await().ignoreExceptionsInstanceOf(ApiError.class).until(deletion, offset -> offset == 0);
         }
+    }
+
+    @Test
+    void streamsBecomesReadyWithoutARestart(@TempDir Path folder) throws IOException {
+        KafkaUserCreator user = new KafkaUserCreator(
+                broker.access(), "streams", KafkaUserCreator.newPassword(), KafkaAcls.of(KafkaAcls.Role.control, ""));
+        Path ready = folder.resolve("ready");
+        Map<String, String> environment = Map.of(
+                "QONNECT_BOOTSTRAP_SERVERS", broker.bootstrapServers(),
+                "QONNECT_KAFKA_CONFIG", writeSettings(user, folder).toString(),
+                "QONNECT_STATE_DIR", folder.resolve("state").toString(),
+                "QONNECT_READY_FILE", ready.toString());
+
+        try (ChildProcess streams = ChildProcess.start(new ChildProcessSpec(
+                "streams", Distribution.find().streams(), environment, folder.resolve("streams.log"), false))) {
+            await().atMost(PATIENCE).until(() -> Files.readString(streams.log()).contains("refuses the credentials"));
+            user.create();
+            await().atMost(PATIENCE).until(() -> Files.exists(ready) || !streams.alive());
+
+            assertThat(streams.alive()).as(Files.readString(streams.log())).isTrue();
+        }
+    }
+
+    private static Path writeSettings(KafkaUserCreator user, Path folder) throws IOException {
+        Properties settings = new Properties();
+        settings.putAll(user.settings());
+        Path file = folder.resolve("client.properties");
+        try (Writer writer = Files.newBufferedWriter(file)) {
+            settings.store(writer, null);
+        }
+        return file;
     }
 
     private static long endOfLog(Admin admin) throws ExecutionException, InterruptedException {

@@ -1,6 +1,7 @@
 package io.qonnect.streams.process.kafka;
 
 import io.qonnect.connections.KeyringFile;
+import io.qonnect.connections.LogThrottle;
 import io.qonnect.connections.kafka.AuthFailureExplainer;
 import io.qonnect.connections.kafka.topics.TopicAdmin;
 import io.qonnect.kb.name.DnsLabel;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -49,6 +51,8 @@ public final class StreamsProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsProcess.class);
     private static final TopicMisconfigurationLogger FINDINGS = new TopicMisconfigurationLogger(LOG::warn, LOG::info);
     private static final Duration TOPICS_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration RETRY_TIME = Duration.ofSeconds(30);
+    private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Admin admin;
@@ -72,7 +76,7 @@ public final class StreamsProcess implements AutoCloseable {
         Admin admin = Admin.create(
                 settings.kafka().client(Map.of(AdminClientConfig.CLIENT_ID_CONFIG, settings.name() + "-admin")));
         ClustersTopicReader clusters = new ClustersTopicReader(settings.kafka(), settings.name());
-        TopicSetup topics = prepareTopics(admin, settings.partitions(), clusters);
+        TopicSetup topics = awaitTopics(admin, settings.partitions(), clusters);
         ReadyFileUpdater readiness = new ReadyFileUpdater(settings.readyFile(), onFailure);
         Topology assess = AssessTopology.of(
                 settings.name(),
@@ -174,21 +178,45 @@ public final class StreamsProcess implements AutoCloseable {
         return all;
     }
 
-    private static TopicSetup prepareTopics(Admin admin, int partitions, ClustersTopicReader clusters) {
-        try {
-            TopicAdmin topics = new TopicAdmin(admin, TOPICS_TIMEOUT);
-            topics.ensure(Topics.shared(partitions));
-            topics.ensure(missing(topics.names(), clusters.read()));
-            FINDINGS.log(topics.check(Topics.shared()));
-            return new TopicSetup(
-                    topics.replication(Topics.SPECS),
-                    topics.shortestSession(),
-                    leftOut(topics),
-                    StateStoreFactory.changelogs(topics.configOverrides(Topics.APPLICATIONS)));
-        } catch (IllegalStateException | KafkaException e) {
-            admin.close(Duration.ZERO);
-            throw e;
+    /**
+     * Prepares the topics, and tries again for a limited time after the first failure. In a new installation the Kafka
+     * user and its permissions appear after the broker has started.
+     */
+    private static TopicSetup awaitTopics(Admin admin, int partitions, ClustersTopicReader clusters) {
+        Long firstFailure = null;
+        LogThrottle throttle = new LogThrottle();
+        while (true) {
+            try {
+                return prepareTopics(admin, partitions, clusters);
+            } catch (IllegalStateException | KafkaException e) {
+                long now = System.nanoTime();
+                if (firstFailure == null) {
+                    firstFailure = now;
+                }
+                if (now - firstFailure >= RETRY_TIME.toNanos()
+                        || Thread.currentThread().isInterrupted()) {
+                    admin.close(Duration.ZERO);
+                    throw e;
+                }
+                String why = AuthFailureExplainer.of(e).orElse(String.valueOf(e.getMessage()));
+                if (throttle.isDue(why, now)) {
+                    LOG.warn("The Kafka topics cannot be checked yet; retrying why={}", why);
+                }
+                LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+            }
         }
+    }
+
+    private static TopicSetup prepareTopics(Admin admin, int partitions, ClustersTopicReader clusters) {
+        TopicAdmin topics = new TopicAdmin(admin, TOPICS_TIMEOUT);
+        topics.ensure(Topics.shared(partitions));
+        topics.ensure(missing(topics.names(), clusters.read()));
+        FINDINGS.log(topics.check(Topics.shared()));
+        return new TopicSetup(
+                topics.replication(Topics.SPECS),
+                topics.shortestSession(),
+                leftOut(topics),
+                StateStoreFactory.changelogs(topics.configOverrides(Topics.APPLICATIONS)));
     }
 
     /**
