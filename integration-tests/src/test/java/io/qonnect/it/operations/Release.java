@@ -28,6 +28,21 @@ import java.util.stream.Stream;
 public record Release(Path folder) {
     private static final Duration BUILD_TIME = Duration.ofMinutes(20);
 
+    /**
+     * Builds the commit $1 in the folder $2. Maven 3.10 refuses a dependency that e302bfdc declares twice. The enforcer
+     * of the earlier releases refuses the Jackson 3 that Vert.x adds from JDK 21 on.
+     */
+    private static final String BUILD = """
+        git -C .. archive "$1" | tar -x -C "$2"
+        mkdir -p "$2/.mvn/wrapper"
+        cp ../mvnw "$2"
+        cd "$2"
+        maven=https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.9.16/apache-maven-3.9.16-bin.zip
+        echo "distributionUrl=$maven" >.mvn/wrapper/maven-wrapper.properties
+        ./mvnw -B -q -Pquick -DskipTests -Denforcer.skip -pl routes,streams,agent-sidecar,cli,testbed -am package
+        touch complete
+        """;
+
     /** Returns all releases, or the one that {@code -Dqonnect.release} names. */
     public static List<Release> all() throws IOException {
         try (Stream<Path> folders = Files.list(Path.of("../cli/src/test/released"))) {
@@ -77,12 +92,9 @@ public record Release(Path folder) {
         Path home = Files.createDirectories(
                 ExternalToolProvider.userCache().resolve("released").resolve(toString()));
         if (!Files.exists(home.resolve("complete"))) {
-            String script = "git -C .. archive \"$1\" | tar -x -C \"$2\" && cd \"$2\""
-                    + " && mvn -B -q -Pquick -DskipTests -pl routes,streams,agent-sidecar,cli,testbed -am package"
-                    + " && touch complete";
             Path log = home.resolve("build.log");
             try (ChildProcess build = ChildProcess.start(new ChildProcessSpec(
-                    "build", List.of("sh", "-c", script, "sh", toString(), home.toString()), Map.of(), log, false))) {
+                    "build", List.of("sh", "-ec", BUILD, "sh", toString(), home.toString()), Map.of(), log, false))) {
                 assertThat(build.waitExit(BUILD_TIME) && build.exitCode() == 0)
                         .as("the build of " + this + ", see " + log)
                         .isTrue();
