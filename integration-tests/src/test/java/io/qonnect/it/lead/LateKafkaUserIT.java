@@ -113,9 +113,28 @@ class LateKafkaUserIT {
     }
 
     @Test
-    void streamsBecomesReadyWithoutARestart(@TempDir Path folder) throws IOException {
-        KafkaUserCreator user = new KafkaUserCreator(
-                broker.access(), "streams", KafkaUserCreator.newPassword(), KafkaAcls.of(KafkaAcls.Role.control, ""));
+    void streamsWaitsForItsUser(@TempDir Path folder) throws IOException {
+        KafkaUserCreator user = controlUser("late-user", KafkaUserCreator.newPassword());
+
+        assertThatStreamsWaitsFor(user, "refuses the credentials", folder);
+    }
+
+    /** An administrator may grant the permissions after the user exists, unlike {@code install}. */
+    @Test
+    void streamsWaitsForItsPermissions(@TempDir Path folder) throws IOException {
+        String password = KafkaUserCreator.newPassword();
+        new KafkaUserCreator(broker.access(), "late-permissions", password, List.of()).create();
+
+        assertThatStreamsWaitsFor(controlUser("late-permissions", password), "does not allow it", folder);
+    }
+
+    private static KafkaUserCreator controlUser(String name, String password) {
+        return new KafkaUserCreator(broker.access(), name, password, KafkaAcls.of(KafkaAcls.Role.control, ""));
+    }
+
+    /** Starts Streams, sets the user up once the log shows the refusal, and expects that process to become ready. */
+    private static void assertThatStreamsWaitsFor(KafkaUserCreator user, String refusal, Path folder)
+            throws IOException {
         Path ready = folder.resolve("ready");
         Map<String, String> environment = Map.of(
                 "QONNECT_BOOTSTRAP_SERVERS", broker.bootstrapServers(),
@@ -125,7 +144,8 @@ class LateKafkaUserIT {
 
         try (ChildProcess streams = ChildProcess.start(new ChildProcessSpec(
                 "streams", Distribution.find().streams(), environment, folder.resolve("streams.log"), false))) {
-            await().atMost(PATIENCE).until(() -> Files.readString(streams.log()).contains("refuses the credentials"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(streams.log()).content().contains(refusal));
             user.create();
             await().atMost(PATIENCE).until(() -> Files.exists(ready) || !streams.alive());
 
