@@ -35,7 +35,7 @@ final class Keycloak implements AutoCloseable {
     private final ChildProcess process;
 
     Keycloak(String gatewayUrl, Path log) {
-        assertThat(HOME).as("Keycloak, which mvn -Pslow unpacks").isDirectory();
+        assertThat(HOME).as("Keycloak, which ./mvnw -Pslow unpacks").isDirectory();
         Folders.write(
                 HOME.resolve("data/import/qonnect-realm.json"),
                 Folders.resource(Keycloak.class, "/login/qonnect-realm.json"));

@@ -60,7 +60,7 @@ class BadRecordTest {
             Files.writeString(TABLE, table);
         }
         assertThat(Files.readString(TABLE))
-                .as("docs/reference/errors.md; write it again with mvn -pl streams -am test -Dtest=BadRecordTest"
+                .as("docs/reference/errors.md; write it again with ./mvnw -pl streams -am test -Dtest=BadRecordTest"
                         + " -Dsurefire.failIfNoSpecifiedTests=false -Dqonnect.golden=write")
                 .isEqualTo(table);
     }

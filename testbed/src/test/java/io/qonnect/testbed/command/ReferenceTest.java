@@ -36,7 +36,7 @@ class ReferenceTest {
             Files.writeString(page, wanted);
         }
         assertThat(Files.readString(page))
-                .as("docs/reference/commands.md; write it again with mvn -pl testbed -am test -Dtest=ReferenceTest"
+                .as("docs/reference/commands.md; write it again with ./mvnw -pl testbed -am test -Dtest=ReferenceTest"
                         + " -Dsurefire.failIfNoSpecifiedTests=false -Dqonnect.golden=write")
                 .isEqualTo(wanted);
     }

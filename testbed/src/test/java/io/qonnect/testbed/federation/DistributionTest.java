@@ -131,7 +131,7 @@ class DistributionTest {
     void explainsMissingBuild() throws Exception {
         assertThat(run(home.resolve("bin/qonnect-agent"), 3))
                 .containsExactly("There is no built agent-sidecar in " + home + "/agent-sidecar/target; run"
-                        + " `mvn -DskipTests package` in " + home + ".");
+                        + " `./mvnw -DskipTests package` in " + home + ".");
     }
 
     /**
@@ -143,7 +143,7 @@ class DistributionTest {
         Files.createFile(built("routes").resolve("routes-2.jar"));
         assertThat(run(home.resolve("bin/qonnect-lead"), 3))
                 .containsExactly("There are two versions of routes in " + home + "/routes/target; run"
-                        + " `mvn -DskipTests clean package` in " + home + ".");
+                        + " `./mvnw -DskipTests clean package` in " + home + ".");
     }
 
     private Path built(String module) throws IOException {

@@ -182,7 +182,7 @@ public final class LoginCommand extends BaseCommand {
                 : Optional.of(CredentialReader.token(url.substring(inLink + TOKEN_IN_LINK.length()), "The link"));
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Java 17 has no console without a terminal
+    @SuppressWarnings("SystemConsoleNull") // Java has no console unless standard input and output are a terminal
     private static String askForToken(String method) {
         boolean isKubernetes = method.equals("kubernetes");
         java.io.Console terminal = System.console();
