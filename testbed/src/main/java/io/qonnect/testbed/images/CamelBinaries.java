@@ -2,8 +2,6 @@ package io.qonnect.testbed.images;
 
 import io.qonnect.testbed.ProgressListener;
 import io.qonnect.testbed.process.Folders;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +20,9 @@ public final class CamelBinaries {
 
     private static final String CAMEL_K = "github.com/apache/camel-k/v2@v2.10.1";
     private static final String KEDA = "github.com/kedacore/keda/v2@v2.20.2";
+
+    /** Version of Maven in Camel K's own image. The operator reports Maven's first error line, which differs by version. */
+    private static final String MAVEN = "3.9.14";
 
     private final ToolCache cache = new ToolCache();
     private final CommandRunner command = cache.runner("camel-k-build.log");
@@ -76,16 +77,19 @@ public final class CamelBinaries {
         });
     }
 
-    /** Returns the folder of the Maven installation that the operator runs. */
+    /** Returns the folder of the Maven that the operator runs. The Maven of the PATH downloads it, through the user's mirrors. */
     Path maven() {
-        try {
-            return cache.required("mvn", "builds integrations")
-                    .toRealPath()
-                    .resolve("../..")
-                    .normalize();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return cache.cached("maven-" + MAVEN, work -> {
+            command.run(
+                    work,
+                    cache.required("mvn", "fetches the Maven of Camel K's operator")
+                            .toString(),
+                    "-B",
+                    "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy",
+                    "-Dartifact=org.apache.maven:apache-maven:" + MAVEN + ":tar.gz:bin",
+                    "-DoutputDirectory=.");
+            command.run(work, "sh", "-c", "tar -xzf *.tar.gz --strip-components=1 && rm *.tar.gz");
+        });
     }
 
     /**
@@ -95,7 +99,9 @@ public final class CamelBinaries {
     Path runtime() {
         String pom = Folders.resource(CamelBinaries.class, "camel-runtime.xml");
         return cache.cached(
-                "camel-runtime-" + new CacheKeyDigest().add(pom).add(QUARKUS).name(), work -> {
+                "camel-runtime-"
+                        + new CacheKeyDigest().add(pom).add(QUARKUS).add(MAVEN).name(),
+                work -> {
                     progress.step("fetching what Camel K's builds need with Maven (once; 170 MB)");
                     // Quarkus expects a properties artifact for each BOM. An empty one is enough for Camel's BOM, so
                     // put it into the local Maven repository.
