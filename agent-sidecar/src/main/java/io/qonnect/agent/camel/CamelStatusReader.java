@@ -56,7 +56,8 @@ final class CamelStatusReader {
         if (failed) {
             return kit == null
                     ? StatusConditionReader.healthIssue(object, ref, true).and(missingKamelets(object))
-                    : HealthIssue.lasting("BuildFailed", ref.text() + ": " + kit);
+                    : HealthIssue.lasting("BuildFailed", ref.text() + ": " + kit)
+                            .and(IntegrationKitReader.READ_BUILD_LOG);
         }
         if (phase.isEmpty()) {
             return starting(

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class IntegrationKitReader {
     static final String KIND = "IntegrationKit";
 
+    /** Remedy for a failed build. Camel K reports only Maven's first error line, which names no missing dependency. */
+    static final String READ_BUILD_LOG = "for the build's output, read the log of Camel K's operator or builder pod";
+
     private static final List<String> ARCHITECTURES = List.of("amd64", "arm64");
 
     private IntegrationKitReader() {}
@@ -28,7 +31,8 @@ final class IntegrationKitReader {
                 new ImageBuildResult(
                         ref,
                         "the build of the kit " + ref.namespace() + "/" + ref.name() + " failed: "
-                                + status.at("/failure/reason").asText("Camel K gives no reason"),
+                                + status.at("/failure/reason").asText("Camel K gives no reason") + "; "
+                                + READ_BUILD_LOG,
                         null,
                         false); // a failed build is not a final result, as the operator may build the kit again
             case "Ready" -> new ImageBuildResult(ref, null, image(kit, api), true);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.qonnect.agent.inventory.ObjectRef;
 import io.qonnect.agent.observe.HealthIssue;
 import io.qonnect.agent.reconcile.api.ApiFailure;
 import io.qonnect.kb.command.Command;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CamelReplayTest {
     private static final String SLEEPS = "traits: {container: {image: 'example.com/camel:1'}, keda: {enabled: true}}";
     private static final String RELAY = "replicas: 2, flows: [{from: {uri: 'kafka:in'}}]";
+    private static final String BUILD_LOG = "for the build's output, read the log of Camel K's operator or builder pod";
 
     private static BuiltImage imageOfRelay() {
         return new CamelReplay("build", "Integration", "relay")
@@ -177,12 +179,24 @@ class CamelReplayTest {
     }
 
     @Test
-    void namesTheJarThatABuildMisses() {
+    void saysWhereToFindTheJarThatABuildMisses() {
         ComponentReport last =
                 new CamelReplay("missing-jar", "Integration", "nojar").run("").until(1);
 
         assertThat(last.condition()).isEqualTo(Failed);
-        assertThat(last.message()).contains("Could not find artifact org.example:absent:jar:1");
+        assertThat(last.message()).contains("Could not resolve dependencies").endsWith(BUILD_LOG);
+    }
+
+    @Test
+    void keepsTheRemedyWhenTheFailedKitIsDeleted() throws ApiFailure {
+        CamelReplay cluster = new CamelReplay("missing-jar", "Integration", "nojar").run("");
+        cluster.until(1);
+        cluster.api.deletedByOthers(ObjectRef.of(
+                cluster.api.list(CamelReplay.CAMEL, "IntegrationKit", "", "").getFirst()));
+
+        assertThat(cluster.until(60).message())
+                .contains("is in state \"Error\"")
+                .endsWith(BUILD_LOG);
     }
 
     @Test
@@ -197,6 +211,6 @@ class CamelReplayTest {
         ComponentReport last = cluster.until(20);
 
         assertThat(last.condition()).isEqualTo(Failed);
-        assertThat(last.message()).endsWith("failed: no catalog");
+        assertThat(last.message()).contains("failed: no catalog").endsWith(BUILD_LOG);
     }
 }

@@ -2,6 +2,7 @@ package io.qonnect.it.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.qonnect.client.kafka.TopicFollower;
 import io.qonnect.client.store.FederationView;
@@ -11,6 +12,7 @@ import io.qonnect.kb.event.Event;
 import io.qonnect.kb.record.Json;
 import io.qonnect.kb.topic.Topics;
 import io.qonnect.testbed.kubernetes.ApiResource;
+import io.qonnect.testbed.kubernetes.ClusterApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -61,6 +63,13 @@ final class CamelFederation {
                         .filter(operators -> operators.contains(ServedApi.CAMEL_K))
                         .isPresent())
                 .count();
+    }
+
+    String operatorLog(String cluster) {
+        ClusterApiClient api = real.federation().member(cluster).view();
+        JsonNode pod =
+                api.list(ApiResource.PODS, "camel-k", "name=camel-k-operator").getFirst();
+        return api.log("camel-k", pod.at("/metadata/name").asText());
     }
 
     boolean hasServed(String name) {

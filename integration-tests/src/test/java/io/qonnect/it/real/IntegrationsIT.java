@@ -160,8 +160,13 @@ class IntegrationsIT {
                     "Integration",
                     "dependencies: ['mvn:org.example:absent:1'], flows: [{from: {uri: 'timer:t', steps: [{to: 'log:t'}]}}]");
 
-            Map<String, String> causes = new TreeMap<>(
-                    Map.of("nokamelet", "has no Kamelet absent", "misspelt", "setBodi", "nojar", "org.example:absent"));
+            Map<String, String> causes = new TreeMap<>(Map.of(
+                    "nokamelet",
+                    "has no Kamelet absent",
+                    "misspelt",
+                    "setBodi",
+                    "nojar",
+                    "Could not resolve dependencies"));
             Awaitility.await("the cause of each")
                     .atMost(BUILD_TIME)
                     .pollInterval(Duration.ofSeconds(3))
@@ -170,6 +175,8 @@ class IntegrationsIT {
                         assertThat(causes).isEmpty();
                     });
             assertThat(camel.events("misspelt")).extracting(Event::reason).doesNotContain("CopyServing");
+            assertThat(real.run("describe", "app", "nojar")).contains("the log of Camel K's operator");
+            assertThat(camel.operatorLog(CLUSTERS.get(1))).contains("Could not find artifact org.example:absent");
         } finally {
             Stream.of("nokamelet", "misspelt", "nojar").forEach(name -> real.run("delete", "app", name));
         }

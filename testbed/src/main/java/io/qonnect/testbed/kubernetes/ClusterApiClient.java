@@ -149,6 +149,12 @@ public final class ClusterApiClient {
         }
     }
 
+    /** Returns the log of a pod with one container. */
+    public String log(String namespace, String pod) {
+        String path = ApiResource.PODS.path(namespace) + "/" + pod + "/log";
+        return new String(send("GET", path, null, null), StandardCharsets.UTF_8);
+    }
+
     /** Records all changes from now on, beginning with the existing objects. The caller closes the recorder. */
     public WatchRecorder watch(ApiResource resource, @Nullable String namespace, @Nullable String labelSelector) {
         return new WatchRecorder(this, new ListWatcher.Selection(resource, namespace, labelSelector));
