@@ -59,6 +59,11 @@ final class CacheKeyDigest {
         return this;
     }
 
+    /** Adds the content of a program, and the paths of its libraries. */
+    CacheKeyDigest program(Path file) {
+        return content(file).add(SharedLibraries.of(file).toString());
+    }
+
     /** Returns the digest as 64 hexadecimal digits. */
     String hex() {
         return HexFormat.of().formatHex(digest.digest());

@@ -138,7 +138,7 @@ public final class DataImages {
             throw new TestbedException(problem);
         });
         CacheKeyDigest digest = new CacheKeyDigest().content(Busybox.find().program());
-        programs.forEach(digest::content);
+        programs.forEach(digest::program);
         scripts.forEach(digest::add);
         return digest.name();
     }

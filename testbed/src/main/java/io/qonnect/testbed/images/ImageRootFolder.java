@@ -1,13 +1,11 @@
 package io.qonnect.testbed.images;
 
 import io.qonnect.testbed.process.Folders;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /** The root folder of an image, to which programs of this machine are added. Targets are paths within the image. */
 final class ImageRootFolder {
-    private static final Pattern LIBRARY = Pattern.compile("(/\\S+\\.so\\S*) \\(0x");
-
     private final Path root;
     private final CommandRunner command;
 
@@ -22,11 +20,17 @@ final class ImageRootFolder {
         addLibrariesOf(program);
     }
 
-    /** Adds the libraries and the loader of a program, each at the path that it has on this machine. */
+    /** Adds the libraries and the loader of a program, apart from those that are in the image already. */
     void addLibrariesOf(Path program) {
-        LIBRARY.matcher(CommandRunner.output("ldd", program.toString()))
-                .results()
-                .forEach(library -> install(library.group(1), library.group(1)));
+        SharedLibraries.of(program).stream()
+                .filter(library -> !library.file().startsWith(root))
+                .forEach(this::addLibrary);
+    }
+
+    void addLibrary(SharedLibraries.Library library) {
+        if (!Files.exists(inside(library.target().toString()))) {
+            install(library.file().toString(), library.target().toString());
+        }
     }
 
     /** Adds a folder at the path that it has on this machine. */

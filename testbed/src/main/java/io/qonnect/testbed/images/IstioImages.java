@@ -22,7 +22,7 @@ public record IstioImages(IstioBinaries programs, Path archive, Path networkPlug
         IstioBinaries programs = new IstioBinaries(progress);
         List<Path> parts = List.of(programs.envoy(), programs.istiod(), programs.proxyAgent());
         CacheKeyDigest digest = new CacheKeyDigest();
-        parts.forEach(digest::content);
+        parts.forEach(digest::program);
         ImageCache cache = new ImageCache(ExternalToolProvider.userCache().resolve("images"));
         CommandRunner command = new CommandRunner(cache.folder().resolve("images.log"));
         Path archive = cache.get(

@@ -1,18 +1,12 @@
 package io.qonnect.testbed.images;
 
-import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.process.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,9 +24,6 @@ final class JavaRuntimeLinker {
     /** Libraries needed by native code in jars, such as RocksDB, but not by Java itself. */
     private static final List<String> FOR_JARS =
             List.of("libstdc++.so.6", "libgcc_s.so.1", "libm.so.6", "librt.so.1", "libpthread.so.0", "libdl.so.2");
-
-    private static final Pattern IN_LDD = Pattern.compile("(/\\S+\\.so\\S*) \\(0x");
-    private static final Pattern IN_CACHE = Pattern.compile("\\s(\\S+) \\(libc6,[^)]*\\) => (\\S+)");
 
     private JavaRuntimeLinker() {}
 
@@ -57,6 +48,7 @@ final class JavaRuntimeLinker {
         return MODULES
                 + System.getProperty("java.vm.version")
                 + System.getProperty("os.arch")
+                + FOR_JARS.stream().map(SharedLibraries::named).toList()
                 + CommandRunner.output("ldd", "--version").lines().findFirst().orElse("");
     }
 
@@ -85,48 +77,13 @@ final class JavaRuntimeLinker {
                 "--compress=zip-6",
                 "--output",
                 target.toString());
-        try {
-            for (Path library : libraries(target)) {
-                copy(library, root);
-            }
+        ImageRootFolder image = new ImageRootFolder(root, command);
+        image.addLibrariesOf(target.resolve("bin/java"));
+        try (Stream<Path> files = Files.walk(target.resolve("lib"))) {
+            files.filter(file -> file.toString().endsWith(".so")).forEach(image::addLibrariesOf);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-    }
-
-    /** Returns the system libraries that the runtime and native code in jars are linked to. */
-    private static Set<Path> libraries(Path runtime) throws IOException {
-        Set<Path> found = new TreeSet<>();
-        List<Path> linked = new ArrayList<>(List.of(runtime.resolve("bin/java")));
-        try (Stream<Path> files = Files.walk(runtime.resolve("lib"))) {
-            files.filter(file -> file.toString().endsWith(".so")).forEach(linked::add);
-        }
-        for (Path file : linked) {
-            Matcher line = IN_LDD.matcher(CommandRunner.output("ldd", file.toString()));
-            while (line.find()) {
-                found.add(Path.of(line.group(1)));
-            }
-        }
-        found.removeIf(library -> library.startsWith(runtime));
-        Matcher known = IN_CACHE.matcher(CommandRunner.output("/sbin/ldconfig", "-p"));
-        Set<String> wanted = new TreeSet<>(FOR_JARS);
-        while (known.find()) {
-            if (wanted.remove(known.group(1))) {
-                found.add(Path.of(known.group(2)));
-            }
-        }
-        if (!wanted.isEmpty()) {
-            throw new TestbedException("libraries that images need are missing: " + String.join(", ", wanted));
-        }
-        return found;
-    }
-
-    /** Copies a library to the same path in the image, where the loader expects it. Symbolic links are resolved. */
-    private static void copy(Path library, Path root) throws IOException {
-        Path target = root.resolve(library.toString().substring(1));
-        Folders.create(target.resolveSibling(""));
-        if (!Files.exists(target)) {
-            Files.copy(library.toRealPath(), target);
-        }
+        FOR_JARS.stream().map(SharedLibraries::named).forEach(image::addLibrary);
     }
 }

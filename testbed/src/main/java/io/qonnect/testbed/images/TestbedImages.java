@@ -189,7 +189,7 @@ public final class TestbedImages {
         String digest = new CacheKeyDigest()
                 .add(javaDigest())
                 .add(names.toString())
-                .content(etcd)
+                .program(etcd)
                 .content(checkout.resolve("pom.xml"))
                 .name();
         return cache.get(
