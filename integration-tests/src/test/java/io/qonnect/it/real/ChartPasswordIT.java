@@ -12,8 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -29,8 +32,16 @@ class ChartPasswordIT {
 
     private final DataFederation federation = DataFederation.shared();
     private final RealFederation real = federation.real();
+    private final Set<String> published = new HashSet<>();
 
     ChartPasswordIT() throws IOException {}
+
+    /** Deletes the test's database, which would otherwise hold up a later test's drain of its cluster. */
+    @AfterEach
+    void deleteApplications() {
+        published.forEach(name -> real.run("delete", "app", name, "--wait", TIMEOUT));
+        published.clear();
+    }
 
     @Test
     void clientLogsInAfterEachPublishingAndAfterAMove() throws IOException {
@@ -62,8 +73,11 @@ class ChartPasswordIT {
             assertThat(query(pods, name, "SHOW max_connections")).isEqualTo("77");
 
             String source = pods.awaitReady().cluster();
-            real.run("drain", source, "--wait", TIMEOUT);
-            real.run("uncordon", source);
+            try {
+                real.run("drain", source, "--wait", TIMEOUT);
+            } finally {
+                real.run("uncordon", source);
+            }
             assertThat(pods.awaitReady().cluster()).isNotEqualTo(source);
             assertThat(query(pods, name, "SELECT note FROM notes")).isEqualTo("first");
         }
@@ -96,6 +110,7 @@ class ChartPasswordIT {
     }
 
     private void publish(String name, String options) {
+        published.add(name);
         real.run(String.join(" ", "publish -f", CHART, "--name", name, options, "--wait", TIMEOUT)
                 .split(" "));
     }
