@@ -24,7 +24,7 @@ public interface ManagedProcess extends AutoCloseable {
     /** Sends SIGKILL and waits until the process has exited. Does nothing if it has already exited. */
     void kill();
 
-    /** Suspends the process (SIGSTOP), as a long pause of its JVM or machine would. */
+    /** Suspends the process (SIGSTOP), as a long pause of its JVM or machine would, and waits until it has stopped. */
     void pause();
 
     /** Resumes a suspended process (SIGCONT). */

@@ -27,8 +27,11 @@ abstract class ApiServerContractTest extends WorkloadCases {
     @Test
     void answersAgainAfterPause() {
         cluster().pauseApi();
-        assertThat(cluster().view().isReady()).isFalse();
-        cluster().resumeApi();
+        try {
+            assertThat(cluster().view().isReady()).isFalse();
+        } finally {
+            cluster().resumeApi();
+        }
         eventually("it answers", () -> cluster().view().isReady());
     }
 

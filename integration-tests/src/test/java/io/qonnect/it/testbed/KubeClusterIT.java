@@ -145,8 +145,11 @@ class KubeClusterIT {
     @Test
     void answersAgainAfterAPausedApiServerGoesOn() {
         cluster.pauseApi();
-        assertThat(cluster.view().isReady()).isFalse();
-        cluster.resumeApi();
+        try {
+            assertThat(cluster.view().isReady()).isFalse();
+        } finally {
+            cluster.resumeApi();
+        }
         await().atMost(Duration.ofSeconds(10)).until(cluster.view()::isReady);
     }
 

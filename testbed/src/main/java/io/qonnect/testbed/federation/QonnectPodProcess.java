@@ -7,6 +7,7 @@ import io.qonnect.testbed.ManagedProcess;
 import io.qonnect.testbed.TestbedException;
 import io.qonnect.testbed.kubernetes.ApiResource;
 import io.qonnect.testbed.kubernetes.ClusterApiClient;
+import io.qonnect.testbed.process.ProcessPauser;
 import io.qonnect.testbed.process.UnixSignalSender;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +118,7 @@ public final class QonnectPodProcess implements ManagedProcess {
 
     @Override
     public void pause() {
-        UnixSignalSender.send("STOP", pid());
+        ProcessPauser.pause(pid());
     }
 
     @Override

@@ -75,21 +75,21 @@ public final class ChildProcess implements ManagedProcess {
 
     @Override
     public void pause() {
-        signal("STOP");
+        ProcessPauser.pause(runningPid());
     }
 
     @Override
     public void resume() {
-        signal("CONT");
+        UnixSignalSender.send("CONT", runningPid());
     }
 
-    /** Sends a signal only to a running process, since the id of an ended one may belong to another by now. */
-    private void signal(String signal) {
+    /** Returns the id for a signal. Fails for an ended process, whose id may belong to another by now. */
+    private long runningPid() {
         if (!alive()) {
             throw new TestbedException(
-                    "signal " + signal + " was not sent, because " + name() + " has ended; its log is " + log());
+                    "the signal was not sent, because " + name() + " has ended; its log is " + log());
         }
-        UnixSignalSender.send(signal, pid());
+        return pid();
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class ReadinessWaiter {
         }
     }
 
-    private static void pollPause(int millis) {
+    static void pollPause(int millis) {
         try {
             TimeUnit.MILLISECONDS.sleep(millis);
         } catch (InterruptedException interrupted) {

@@ -62,7 +62,7 @@ class ChildProcessTest {
         try (ChildProcess proc = shell("while :; do echo tick; sleep 0.02; done")) {
             await().until(() -> Files.readString(proc.log()).contains("tick"));
             proc.pause();
-            await().until(() -> stateOf(proc.pid()) == 'T');
+            assertThat(stateOf(proc.pid())).isEqualTo('T');
             long length = Files.size(proc.log());
             assertThat(proc.waitExit(Duration.ofMillis(150))).isFalse();
             assertThat(Files.size(proc.log())).isEqualTo(length);
