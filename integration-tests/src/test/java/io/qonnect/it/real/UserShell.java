@@ -52,6 +52,8 @@ record UserShell(Path folder, Map<String, String> environment) {
     ProcessBuilder prepare(String command) {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
         shell.environment().keySet().removeIf(name -> name.startsWith("QONNECT_") || name.startsWith("XDG_"));
+        // A folder that a test puts first on the PATH, such as that of kubectl, may hold an older Java.
+        shell.environment().put("JAVA_HOME", System.getProperty("java.home"));
         shell.environment().putAll(environment);
         return shell;
     }
