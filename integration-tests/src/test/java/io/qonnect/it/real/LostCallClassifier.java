@@ -12,12 +12,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Names the cause of each failed call from its evidence, and from that of earlier calls. */
 final class LostCallClassifier {
     /** How long Linux remembers an unanswered connection by default. */
     private static final Duration MEMORY = Duration.ofMinutes(2);
+
+    /** How long after a call's failure the conntrack table may be read. */
+    private static final Duration EVIDENCE_DELAY = Duration.ofSeconds(1);
 
     /** How long the testbed's HTTP server waits for a request before it closes the connection. */
     private static final Duration SERVER_READ_TIMEOUT = Duration.ofSeconds(10);
@@ -53,14 +57,33 @@ final class LostCallClassifier {
     private Optional<String> rememberedDestination(RequestResult request, @Nullable TrackedConnection connection) {
         RequestFailure failure = failureOf(request);
         // a refusal deletes the entry, as when the dead pod's address has a new pod that does not listen
-        boolean entryDeleted = connection == null && failure.kind() == RequestFailure.Kind.REFUSED;
-        return lost.stream()
-                .filter(earlier -> failureOf(earlier.request()).sourcePort() == failure.sourcePort())
+        boolean entryDeleted =
+                connection == null && (failure.kind() == RequestFailure.Kind.REFUSED || outlastedEntry(request));
+        return earlierFromSamePort(request)
                 .reduce((older, newer) -> newer)
                 .filter(earlier -> request.at() - earlier.request().end() < MEMORY.toNanos())
                 .map(LostCall::connection)
                 .filter(entry -> entry.state().equals("SYN_SENT") && (entryDeleted || entry.equals(connection)))
                 .map(TrackedConnection::destination);
+    }
+
+    /**
+     * Whether a call waited for its connection while the entry of its source port expired. Further unanswered calls do
+     * not renew an entry.
+     */
+    private boolean outlastedEntry(RequestResult request) {
+        RequestFailure.Kind kind = failureOf(request).kind();
+        return (kind == RequestFailure.Kind.CONNECT_TIMEOUT || kind == RequestFailure.Kind.UNREACHABLE)
+                && earlierFromSamePort(request)
+                        .filter(earlier -> earlier.cause() != Cause.REMEMBERED_CONNECTION)
+                        .mapToLong(earlier -> earlier.request().at() + MEMORY.toNanos())
+                        .anyMatch(expiry ->
+                                expiry - request.at() > 0 && expiry - request.end() < EVIDENCE_DELAY.toNanos());
+    }
+
+    private Stream<LostCall> earlierFromSamePort(RequestResult request) {
+        int port = failureOf(request).sourcePort();
+        return lost.stream().filter(earlier -> failureOf(earlier.request()).sourcePort() == port);
     }
 
     private Cause otherCause(RequestResult request, @Nullable TrackedConnection connection, Set<String> endpoints) {

@@ -4,6 +4,7 @@ import static io.qonnect.testbed.traffic.RequestFailure.Kind.BAD_STATUS;
 import static io.qonnect.testbed.traffic.RequestFailure.Kind.BROKEN_CONNECTION;
 import static io.qonnect.testbed.traffic.RequestFailure.Kind.CONNECT_TIMEOUT;
 import static io.qonnect.testbed.traffic.RequestFailure.Kind.REFUSED;
+import static io.qonnect.testbed.traffic.RequestFailure.Kind.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.qonnect.it.real.LostCall.Cause;
@@ -16,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LostCallClassifierTest {
     private static final String DEAD = "10.0.0.3";
@@ -50,6 +53,33 @@ class LostCallClassifierTest {
     @Test
     void lostCallExplainsNothingAfterTwoMinutes() {
         assertThat(classify(130, REFUSED, LOST_PORT, null, LIVE)).isEqualTo(Cause.UNKNOWN);
+    }
+
+    @Test
+    void entryThatExpiresDuringACallExplainsItsTimeout() {
+        assertThat(classify(120, CONNECT_TIMEOUT, LOST_PORT, null, LIVE)).isEqualTo(Cause.REMEMBERED_CONNECTION);
+    }
+
+    @Test
+    void entryThatExpiresDuringACallExplainsAnUnreachableHost() {
+        assertThat(classify(120, UNREACHABLE, LOST_PORT, null, LIVE)).isEqualTo(Cause.REMEMBERED_CONNECTION);
+    }
+
+    @Test
+    void entryExpiresTwoMinutesAfterItsFirstCall() {
+        assertThat(classify(60, CONNECT_TIMEOUT, LOST_PORT, TO_DEAD, LIVE)).isEqualTo(Cause.REMEMBERED_CONNECTION);
+        assertThat(classify(120, CONNECT_TIMEOUT, LOST_PORT, null, LIVE)).isEqualTo(Cause.REMEMBERED_CONNECTION);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "60, CONNECT_TIMEOUT, 40001",
+        "122, CONNECT_TIMEOUT, 40001",
+        "120, CONNECT_TIMEOUT, 40003",
+        "120, BAD_STATUS, 40001"
+    })
+    void missingEntryExplainsNoOtherCall(int second, RequestFailure.Kind kind, int port) {
+        assertThat(classify(second, kind, port, null, LIVE)).isEqualTo(Cause.UNKNOWN);
     }
 
     @Test
