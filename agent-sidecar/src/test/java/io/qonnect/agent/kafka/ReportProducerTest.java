@@ -177,14 +177,16 @@ class ReportProducerTest {
     }
 
     private CompletableFuture<Boolean> sendLastHeartbeat(long seconds) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return reports.sendFinalHeartbeat(
-                        Heartbeat.builder(1_000).stopping(true).build(), Duration.ofSeconds(seconds));
-            } catch (InterruptedException ended) {
-                throw new AssertionError(ended);
-            }
-        });
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return reports.sendFinalHeartbeat(
+                                Heartbeat.builder(1_000).stopping(true).build(), Duration.ofSeconds(seconds));
+                    } catch (InterruptedException ended) {
+                        throw new AssertionError(ended);
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
     }
 
     /** Waits until another thread has sent this number of records. */

@@ -405,8 +405,9 @@ class ClusterLinkControllerTest {
         linkForShopTo("billing");
         List<Boolean> admitted = new ArrayList<>();
         Lock ofCommands = loop.namespaceLocks().shared("billing");
-        api.beforeNamespaceDeletion = () -> admitted.add(
-                CompletableFuture.supplyAsync(() -> isFree(ofCommands)).join());
+        api.beforeNamespaceDeletion = () -> admitted.add(CompletableFuture.supplyAsync(
+                        () -> isFree(ofCommands), Thread.ofPlatform().daemon()::start)
+                .join());
 
         command("front", Command.Action.Stop);
         threads.pass(10_000);

@@ -62,11 +62,13 @@ class WrongProtocolDetectorTest {
                 servers.add(server);
                 addresses.append(", 127.0.0.1:").append(server.getLocalPort());
             }
-            CompletableFuture<Void> answered = CompletableFuture.runAsync(() -> {
-                for (int i = 0; i < answers.length; i++) {
-                    answer(servers.get(i), answers[i]);
-                }
-            });
+            CompletableFuture<Void> answered = CompletableFuture.runAsync(
+                    () -> {
+                        for (int i = 0; i < answers.length; i++) {
+                            answer(servers.get(i), answers[i]);
+                        }
+                    },
+                    Thread.ofPlatform().daemon()::start);
             List<String> problems = new ArrayList<>();
             KafkaConnectionSettings.of(Map.of(KafkaConnectionSettings.SERVERS, addresses.toString()), problems);
             assertThat(answered).succeedsWithin(Duration.ofSeconds(30));

@@ -104,7 +104,8 @@ class SimFaultTest extends ClusterCases {
     @Test
     void answersWaitingRequestsAfterSilence() throws Exception {
         cluster().setFaults(ApiFault.of(ApiFault.Kind.SILENCE));
-        CompletableFuture<Answer> asked = CompletableFuture.supplyAsync(() -> api().get(configs()));
+        CompletableFuture<Answer> asked = CompletableFuture.supplyAsync(
+                () -> api().get(configs()), Thread.ofPlatform().daemon()::start);
         assertThatThrownBy(() -> asked.get(500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         cluster().setFaults();
 

@@ -80,8 +80,9 @@ class BadVersionIT {
             try (Broker second = Broker.start("second", folder.resolve("second"), false);
                     InProcessAgents nextAgents = new InProcessAgents()) {
                 Operator after = new Operator(second.bootstrapServers());
-                CompletableFuture<String> restore =
-                        CompletableFuture.supplyAsync(() -> after.run("restore", "-f", backup.toString()));
+                CompletableFuture<String> restore = CompletableFuture.supplyAsync(
+                        () -> after.run("restore", "-f", backup.toString()),
+                        Thread.ofPlatform().daemon()::start);
                 eventually(() -> assertThat(restore.isDone()
                                 || after.attempt("get", "clusters")
                                                 .out()

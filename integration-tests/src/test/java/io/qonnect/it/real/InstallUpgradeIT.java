@@ -71,9 +71,10 @@ class InstallUpgradeIT {
                 folder, CertificateAuthority.create("authority", folder.resolve("certificates")), List.of());
         String servers = " --bootstrap-servers " + site.startBroker(users).bootstrapServers();
         Path admin = users.clientFile(KafkaUsers.ADMIN);
-        CompletableFuture<String> restore =
-                CompletableFuture.supplyAsync(() -> site.shell.run("qonnect restore -f backup.jsonl --timeout 5m"
-                        + servers + " --kafka-config " + admin + " >restore.log"));
+        CompletableFuture<String> restore = CompletableFuture.supplyAsync(
+                () -> site.shell.run("qonnect restore -f backup.jsonl --timeout 5m" + servers + " --kafka-config "
+                        + admin + " >restore.log"),
+                Thread.ofPlatform().daemon()::start);
         Awaitility.await()
                 .untilAsserted(() -> assertThat(site.shell.folder().resolve("restore.log"))
                         .content()

@@ -64,7 +64,8 @@ class RealClusterIT {
                 temporary.resolve("a-folder-such-as-a-user-may-have/for-all-that-is-kept/qonnect/demo-12345"));
         images = TestbedImages.ofUser(ProgressListener.SILENT).small();
         network = VirtualNodeNetwork.create(folder);
-        var other = CompletableFuture.supplyAsync(() -> cluster("fog", List.of(node("one"))));
+        var other = CompletableFuture.supplyAsync(
+                () -> cluster("fog", List.of(node("one"))), Thread.ofPlatform().daemon()::start);
         cloud = cluster("cloud", TWO);
         fog = other.join();
         web = Web.create(cloud.view(), "web", 2, Map.of());

@@ -63,8 +63,9 @@ final class SecuredFederation implements AutoCloseable {
                         "submitter",
                         "feed",
                         CLUSTER));
-        var simulated = CompletableFuture.supplyAsync(() ->
-                SimClusterProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.DEFAULT, false));
+        var simulated = CompletableFuture.supplyAsync(
+                () -> SimClusterProcess.start(List.of(CLUSTER), folder.resolve("members"), PodBehaviour.DEFAULT, false),
+                Thread.ofPlatform().daemon()::start);
         etcd = Etcd.start(
                 "etcd",
                 ExternalToolProvider.ofUser().etcd(ProgressListener.SILENT),

@@ -37,13 +37,15 @@ final class TlsFailureProbe {
      */
     void explain() {
         if (access.isSecured() && last.isDone()) {
-            last = CompletableFuture.runAsync(() -> access.endpoints().stream()
-                    .flatMap(endpoint -> tlsError(URI.create(endpoint)).stream())
-                    .findFirst()
-                    .filter(why -> throttle.isDue(why, System.nanoTime()))
-                    .ifPresent(why -> LOG.warn(
-                            "TLS with etcd fails; check QONNECT_ETCD_CA (trusted CAs) and QONNECT_ETCD_CERT (client certificate). why={}",
-                            why)));
+            last = CompletableFuture.runAsync(
+                    () -> access.endpoints().stream()
+                            .flatMap(endpoint -> tlsError(URI.create(endpoint)).stream())
+                            .findFirst()
+                            .filter(why -> throttle.isDue(why, System.nanoTime()))
+                            .ifPresent(why -> LOG.warn(
+                                    "TLS with etcd fails; check QONNECT_ETCD_CA (trusted CAs) and QONNECT_ETCD_CERT (client certificate). why={}",
+                                    why)),
+                    Thread.ofPlatform().daemon()::start);
         }
     }
 

@@ -57,7 +57,8 @@ class ProcessPauserTest {
             })
     void returnsOnceEveryThreadHasStopped(String shape) throws Exception {
         try (ChildProcess process = startBlocked(shape)) {
-            CompletableFuture<Void> pause = CompletableFuture.runAsync(process::pause);
+            CompletableFuture<Void> pause = CompletableFuture.runAsync(
+                    process::pause, Thread.ofPlatform().daemon()::start);
             await().during(Duration.ofSeconds(1)).until(() -> !pause.isDone());
 
             openPipe();
@@ -69,7 +70,8 @@ class ProcessPauserTest {
     @Test
     void returnsIfTheProcessEndsInstead() throws Exception {
         try (ChildProcess process = startBlocked("block()")) {
-            CompletableFuture<Void> pause = CompletableFuture.runAsync(process::pause);
+            CompletableFuture<Void> pause = CompletableFuture.runAsync(
+                    process::pause, Thread.ofPlatform().daemon()::start);
             await().until(() ->
                     status(Path.of("/proc/" + process.pid()), "ShdPnd:").equals(PENDING_SIGSTOP));
 

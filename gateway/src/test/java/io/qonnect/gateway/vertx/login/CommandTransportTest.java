@@ -135,7 +135,8 @@ class CommandTransportTest extends LoginFixture {
     @Test
     void endsACommandAfterAnHour() throws Exception {
         waitForCancellation();
-        CompletableFuture<UserMachine.Result> watch = CompletableFuture.supplyAsync(() -> machine.forward("get", "-w"));
+        CompletableFuture<UserMachine.Result> watch = CompletableFuture.supplyAsync(
+                () -> machine.forward("get", "-w"), Thread.ofPlatform().daemon()::start);
         begun.await();
         pass(Duration.ofHours(1));
         assertThat(watch.join().is(4).err()).contains("after an hour");

@@ -70,7 +70,8 @@ final class ExampleStarter {
 
     /** Begins to compute the past week, and returns the action that writes it to the Kafka with a given address. */
     private static Consumer<String> computePast(ExampleWorld world, Instant now, ProgressListener progress) {
-        CompletableFuture<PastWeek> week = CompletableFuture.supplyAsync(() -> PastWeek.before(world, now));
+        CompletableFuture<PastWeek> week = CompletableFuture.supplyAsync(
+                () -> PastWeek.before(world, now), Thread.ofPlatform().daemon()::start);
         return servers -> {
             PastWeekWriter.write(KafkaConnectionSettings.open(servers), week.join());
             progress.step("the past week of the example is computed");
