@@ -46,5 +46,6 @@ test('the story of a loss has its victims, and counts from the silence', () => {
 test('moves for gain are named by what went where, and other moves by their cause', () => {
   const moves = [{ component: 'web', to: 'fog-1' }];
   assert.equal(titleOf({ cause: 'BetterOffer', count: 3, moves }), 'web to fog-1, and 2 more');
+  assert.equal(titleOf({ cause: 'WishChanged', count: 3, moves }), 'Application changed');
   assert.equal(titleOf({ cause: 'ClusterLost', cluster: 'fog-2', count: 1, moves }), 'fog-2 lost');
 });

@@ -139,7 +139,11 @@ class ConsoleIT {
         browser.click("Use the dark theme");
         browser.assertAccessible();
         browser.click("Overview");
-        browser.awaitText("[aria-label='What moved']", "Application changed");
+        // The titles of the groups vary: a move that waits for a late heartbeat of its destination counts as a move
+        // to a better cluster, and not as a change of the application.
+        browser.element("[aria-label='What moved'] summary");
+        browser.run("document.querySelectorAll('details.group').forEach((group) => group.open = true)");
+        browser.awaitText("[aria-label='What moved']", "console-shop / web cloud-energy cloud-cost");
         browser.click("All moves");
         browser.awaitText("tbody", "console-shop / web cloud-energy cloud-cost", "Cost decides");
     }
