@@ -166,6 +166,7 @@ class NothingIsLostIT {
               template: {metadata: {labels: {app: main}}, spec: {containers: [{name: main, image: "busybox:1.36",
                 terminationMessagePolicy: FallbackToLogsOnError, envFrom: [{secretRef: {name: login}}],
                 command: [sh, -c, "echo starting; echo the login $PASSWORD was refused; exit 3"]}]}}}}""");
+        real.await("the application is accepted", () -> !app.status().isMissingNode());
 
         real.await("the last words arrive, and kubectl prints the same run", () -> {
             List<String> page = real.run("describe", "app", app.key())
